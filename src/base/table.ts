@@ -1,24 +1,31 @@
-import BTreeModule from "sorted-btree"
-import type BTree from "sorted-btree"
-
-// The package is CommonJS: under Node's own loader its default export is the module object.
-const Tree = ((BTreeModule as unknown as { default?: typeof BTreeModule }).default ?? BTreeModule) as typeof BTreeModule
-
 type Key = string | number
-const inOrder = (a: number, b: number): number => a - b
-// Asked for equality first: most strings differ in length or hash, and "<" need not walk their common beginning twice.
-const byCodeUnits = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1)
 
-// One comparison for each type of key: one for both is slower, as engines learn from what it has met.
-const newTree = <K extends Key, V>(key: K): BTree<K, V> => new Tree<K, V>(undefined, (typeof key === "number" ? inOrder : byCodeUnits) as unknown as (a: K, b: K) => number)
+/**
+ * A node of a B+ tree. In a leaf `items` are the values of `keys`; above, they are the nodes below, and no key in one of those is less than the
+ * key beside it (the first one takes all that is less than the second key).
+ */
+interface Node {
+  /** Only the table that has this token may change it; all others copy it first. */
+  readonly owner: object
+  readonly isLeaf: boolean
+  readonly keys: Key[]
+  readonly items: unknown[]
+}
+
+const itemsMax = 32
 
 /**
  * An ordered map with O(1) `clone` and copy on write: the only mutable collection that an actor's state may hold, and what makes
- * a checkpoint cost its roots. Keys are all strings (ordered by code unit) or all numbers; values must be frozen.
+ * a checkpoint cost its roots. Keys are all strings (ordered by code unit) or all numbers. Clones share values: replace them, never change one.
+ *
+ * Nodes split when they are full and go when they are empty; none are merged. The height is logarithmic in the number of insertions (Sen and Tarjan,
+ * "Deletion without rebalancing in multiway search trees").
  */
 export class Table<K extends Key, V> {
-  // Made with the first entry: a process has a dozen tables, and most of them stay empty.
-  #tree: BTree<K, V> | undefined
+  // Both are made with the first write: a process has a dozen tables, and most of them stay empty.
+  #root: Node | undefined
+  #token: object | undefined
+  #size = 0
 
   constructor(entries?: Iterable<readonly [K, V]>) {
     if (entries) for (const [key, value] of entries) this.set(key, value)
@@ -27,79 +34,181 @@ export class Table<K extends Key, V> {
   /** A table of the same entries that changes independently. O(1). */
   clone(): Table<K, V> {
     const copy = new Table<K, V>()
-    copy.#tree = this.#tree?.clone()
+    copy.#root = this.#root
+    copy.#size = this.#size
+    this.#token = undefined
     return copy
   }
 
   get size(): number {
-    return this.#tree?.size ?? 0
+    return this.#size
   }
 
   get(key: K): V | undefined {
-    return this.#tree?.get(key)
+    let node = this.#root
+    if (!node) return undefined
+    while (!node.isLeaf) node = node.items[placeIn(node, key)] as Node
+    const place = placeIn(node, key)
+    return place >= 0 && node.keys[place] === key ? (node.items[place] as V) : undefined
   }
 
   has(key: K): boolean {
-    return this.#tree?.has(key) ?? false
+    return this.atOrBelow(key)?.[0] === key
   }
 
   set(key: K, value: V): void {
-    this.#tree ??= newTree<K, V>(key)
-    this.#tree.set(key, value)
+    const owner = (this.#token ??= {})
+    const root = this.#root ? owned(this.#root, owner) : { owner, isLeaf: true, keys: [], items: [] }
+    if (put(root, key, value)) this.#size++
+    const right = overflowOf(root)
+    this.#root = right ? { owner, isLeaf: false, keys: [root.keys[0] as Key, right.keys[0] as Key], items: [root, right] } : root
   }
 
   /** Whether there was something to delete. */
   delete(key: K): boolean {
-    return this.#tree?.delete(key) ?? false
+    if (!this.#root) return false
+    let root = without(this.#root, key, (this.#token ??= {}))
+    if (!root) return false
+    while (!root.isLeaf && root.items.length === 1) root = root.items[0] as Node
+    this.#root = root
+    this.#size--
+    return true
   }
 
   clear(): void {
-    this.#tree = undefined
+    this.#root = undefined
+    this.#size = 0
   }
 
   /** Entries in key order with `from <= key < below`; either bound may be left out. Do not change the table meanwhile. */
   *entries(from?: K, below?: K): IterableIterator<[K, V]> {
-    if (!this.#tree) return
-    for (const entry of this.#tree.entries(from)) {
-      if (below !== undefined && entry[0] >= below) return
-      yield [entry[0], entry[1]]
-    }
+    if (this.#root) yield* entriesOf(this.#root, from, below) as Generator<[K, V]>
   }
 
   keys(from?: K, below?: K): K[] {
-    const found: K[] = []
-    this.#visit(from, below, (key) => void found.push(key))
-    return found
+    return this.#root ? (gather(this.#root, from, below, "keys", []) as K[]) : []
   }
 
   values(from?: K, below?: K): V[] {
-    const found: V[] = []
-    this.#visit(from, below, (_, value) => void found.push(value))
-    return found
-  }
-
-  #visit(from: K | undefined, below: K | undefined, visit: (key: K, value: V) => void): void {
-    const tree = this.#tree
-    const low = from ?? tree?.minKey()
-    const high = below ?? tree?.maxKey()
-    if (low !== undefined && high !== undefined) tree?.forRange(low, high, below === undefined, visit)
+    return this.#root ? (gather(this.#root, from, below, "items", []) as V[]) : []
   }
 
   first(): [K, V] | undefined {
-    return this.#tree?.nextHigherPair(undefined)
+    let node = this.#size > 0 ? this.#root : undefined
+    while (node && !node.isLeaf) node = node.items[0] as Node
+    return node && [node.keys[0] as K, node.items[0] as V]
   }
 
   last(): [K, V] | undefined {
-    return this.#tree?.nextLowerPair(undefined)
+    return this.#root && (greatest(this.#root, undefined) as [K, V] | undefined)
   }
 
   /** The greatest entry with a key <= `key`. */
   atOrBelow(key: K): [K, V] | undefined {
-    return this.#tree?.getPairOrNextLower(key)
+    return this.#root && (greatest(this.#root, key) as [K, V] | undefined)
   }
 }
 
 /** The least string greater than every string that starts with `prefix`: the end of a prefix range. */
 export function prefixEnd(prefix: string): string {
   return prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1)
+}
+
+/** The place of the greatest key <= `key`. Where there is none: -1 in a leaf, and the first node below otherwise. */
+function placeIn({ isLeaf, keys }: Node, key: Key): number {
+  let low = isLeaf ? 0 : 1
+  let high = keys.length
+  while (low < high) {
+    const middle = (low + high) >> 1
+    // The same twice: an engine makes a comparison quick that has met one type only.
+    if (typeof key === "number" ? key < (keys[middle] as number) : key < (keys[middle] as string)) high = middle
+    else low = middle + 1
+  }
+  return low - 1
+}
+
+const owned = (node: Node, owner: object): Node => (node.owner === owner ? node : { owner, isLeaf: node.isLeaf, keys: node.keys.slice(), items: node.items.slice() })
+
+/** Writes below a node that is the writer's own; whether the key is new. */
+function put(node: Node, key: Key, value: unknown): boolean {
+  const place = placeIn(node, key)
+  if (node.isLeaf) {
+    const isNew = place < 0 || node.keys[place] !== key
+    if (isNew) insert(node, place + 1, key, value)
+    else node.items[place] = value
+    return isNew
+  }
+  const child = (node.items[place] = owned(node.items[place] as Node, node.owner))
+  const isNew = put(child, key, value)
+  const right = overflowOf(child)
+  if (right) insert(node, place + 1, right.keys[0] as Key, right)
+  return isNew
+}
+
+/** Takes the upper half from a node that holds too much. */
+const overflowOf = ({ owner, isLeaf, keys, items }: Node): Node | undefined => (keys.length > itemsMax ? { owner, isLeaf, keys: keys.splice(itemsMax / 2), items: items.splice(itemsMax / 2) } : undefined)
+
+/** The node without that key, as `owner`'s own; undefined, and nothing is copied, where it is not there. */
+function without(node: Node, key: Key, owner: object): Node | undefined {
+  const place = placeIn(node, key)
+  const child = node.isLeaf ? undefined : without(node.items[place] as Node, key, owner)
+  if (node.isLeaf ? place < 0 || node.keys[place] !== key : !child) return undefined
+  const own = owned(node, owner)
+  if (child && child.keys.length > 0) own.items[place] = child
+  else remove(own, place)
+  return own
+}
+
+// Neither of these two uses `splice`, which makes an array that nobody wants.
+function insert({ keys, items }: Node, place: number, key: Key, item: unknown): void {
+  for (let i = keys.length; i > place; i--) {
+    keys[i] = keys[i - 1] as Key
+    items[i] = items[i - 1]
+  }
+  keys[place] = key
+  items[place] = item
+}
+
+function remove({ keys, items }: Node, place: number): void {
+  for (let i = place + 1; i < keys.length; i++) {
+    keys[i - 1] = keys[i] as Key
+    items[i - 1] = items[i]
+  }
+  keys.pop()
+  items.pop()
+}
+
+/** Where in a node the keys from `from` on begin. */
+function startIn(node: Node, from: Key): number {
+  const place = placeIn(node, from)
+  return node.isLeaf && (place < 0 || node.keys[place] !== from) ? place + 1 : place
+}
+
+/** The place behind those of a node that may hold keys less than `below`. */
+const endIn = (node: Node, below: Key | undefined): number => (below === undefined ? node.keys.length : startIn(node, below) + (node.isLeaf ? 0 : 1))
+
+function gather(node: Node, from: Key | undefined, below: Key | undefined, part: "keys" | "items", found: unknown[]): unknown[] {
+  const start = from === undefined ? 0 : startIn(node, from)
+  const end = endIn(node, below)
+  for (let i = start; i < end; i++) {
+    if (node.isLeaf) found.push(part === "keys" ? node.keys[i] : node.items[i])
+    else gather(node.items[i] as Node, i === start ? from : undefined, i === end - 1 ? below : undefined, part, found)
+  }
+  return found
+}
+
+function* entriesOf(node: Node, from: Key | undefined, below: Key | undefined): Generator<[Key, unknown]> {
+  const end = endIn(node, below)
+  for (let i = from === undefined ? 0 : startIn(node, from); i < end; i++) {
+    if (node.isLeaf) yield [node.keys[i] as Key, node.items[i]]
+    else yield* entriesOf(node.items[i] as Node, from, below)
+  }
+}
+
+/** The greatest entry below a node, of those up to `limit`. */
+function greatest(node: Node, limit: Key | undefined): [Key, unknown] | undefined {
+  const place = limit === undefined ? node.keys.length - 1 : placeIn(node, limit)
+  if (node.isLeaf) return place < 0 ? undefined : [node.keys[place] as Key, node.items[place]]
+  // The key by which a node is found may have been deleted since.
+  return greatest(node.items[place] as Node, limit) ?? (place > 0 ? greatest(node.items[place - 1] as Node, undefined) : undefined)
 }
