@@ -1,4 +1,5 @@
 import { deepFreeze } from "../base/freeze.ts"
+import { memoised } from "../base/memo.ts"
 import { parseFieldSelector, exactField } from "./field-selectors.ts"
 import type { Kind, Verb } from "./kind.ts"
 import { isPathSegment } from "./names.ts"
@@ -33,18 +34,11 @@ const verbs: Readonly<Record<string, Verb>> = { POST: "create", GET: "get", HEAD
 const selecting = ["list", "watch", "deletecollection"]
 const namespaceSubresources = ["status", "finalize"]
 
-const known = new Map<string, RequestInfo>()
-const knownMax = 1_000
+const readerOf = memoised((method) => memoised((url) => deepFreeze(readRequestLine(method, url)), 2_000), 10)
 
 /** Reads a request line. Throws {@link PathError} for `/api/v1/watch` and `/api/v1/proxy` without a resource. Remembered: clients ask for the same again and again. */
 export function requestInfo(method: string, url: string): RequestInfo {
-  const line = `${method} ${url}`
-  const before = known.get(line)
-  if (before) return before
-  const info = deepFreeze(readRequestLine(method, url))
-  if (known.size >= knownMax) known.clear()
-  known.set(line, info)
-  return info
+  return readerOf(method)(url)
 }
 
 function readRequestLine(method: string, url: string): RequestInfo {

@@ -2,6 +2,7 @@ import { readJson } from "../api/json-text.ts"
 import { readDocuments, type YamlProblem } from "../api/yaml.ts"
 import { complaint } from "../api/yaml-words.ts"
 import type { Json } from "../base/json.ts"
+import { memoised } from "../base/memo.ts"
 import type { HttpRequest } from "../net/http.ts"
 
 /**
@@ -23,7 +24,8 @@ export interface Body {
 export const goName = (value: Json): string => (Array.isArray(value) ? "array" : typeof value === "boolean" ? "bool" : typeof value)
 
 /** The media type of a header, without its parameters. */
-export const mediaType = ({ headers }: HttpRequest): string => (headers["content-type"] ?? "").split(";")[0]?.trim() ?? ""
+export const mediaType = ({ headers }: HttpRequest): string => withoutParameters(headers["content-type"] ?? "")
+const withoutParameters = memoised((header) => header.split(";")[0]?.trim() ?? "", 100)
 
 export const yamlType = "application/yaml"
 /** In which objects are read and written. */

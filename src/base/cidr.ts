@@ -1,5 +1,6 @@
 import { assert } from "./assert.ts"
 import { formatIpv6, parseIpv6 } from "./ipv6.ts"
+import { memoised } from "./memo.ts"
 
 /** An address as a number with its family; what CIDR arithmetic works on. */
 export interface Address {
@@ -22,7 +23,12 @@ const fromBytes = (bytes: readonly number[]): bigint => bytes.reduce((value, byt
  * Reads an IPv4 or IPv6 address (RFC 4291 texts; no zone). With `sloppy`, leading zeros of IPv4 parts are taken as decimal,
  * as Kubernetes does for old fields. IPv4 in IPv6 clothes ("::ffff:1.2.3.4") counts as IPv4. Undefined where there is none.
  */
-export function parseAddress(text: string, sloppy = false): Address | undefined {
+export const parseAddress = (text: string, sloppy = false): Address | undefined => (sloppy ? readSloppily : readStrictly)(text)
+
+const readStrictly = memoised((text) => readAddress(text, false))
+const readSloppily = memoised((text) => readAddress(text, true))
+
+function readAddress(text: string, sloppy: boolean): Address | undefined {
   if (v4.test(text)) {
     const parts = text.split(".")
     if (parts.some((part) => Number(part) > 255 || (!sloppy && part.length > 1 && part.startsWith("0")))) return undefined
@@ -36,8 +42,9 @@ export function parseAddress(text: string, sloppy = false): Address | undefined 
 
 /** The canonical text (RFC 5952 for IPv6). */
 export function formatAddress({ family, value }: Address): string {
-  const bytes = Array.from({ length: bitsOf(family) / 8 }, (_, i) => Number((value >> BigInt(bitsOf(family) - 8 * (i + 1))) & 255n))
-  return family === 4 ? bytes.join(".") : formatIpv6(bytes)
+  if (family === 6) return formatIpv6(Array.from({ length: 16 }, (_, i) => Number((value >> BigInt(120 - 8 * i)) & 255n)))
+  const bits = Number(value)
+  return `${bits >>> 24}.${(bits >>> 16) & 255}.${(bits >>> 8) & 255}.${bits & 255}`
 }
 
 /** Reads "10.0.0.0/8"; undefined where it is none. */

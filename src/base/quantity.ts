@@ -1,4 +1,5 @@
 import { assert } from "./assert.ts"
+import { memoised } from "./memo.ts"
 
 /**
  * An amount of a resource, exact to a billionth, as Kubernetes' resource.Quantity: "500m", "1.5Gi", "2e3". Arithmetic
@@ -18,8 +19,10 @@ const binary: Readonly<Record<string, number>> = { Ki: 10, Mi: 20, Gi: 30, Ti: 4
 const shape = /^([+-]?)(\d*)(?:\.(\d*))?([numkKMGTPEi]*|[eE][+-]?\d+)$/
 
 /** Reads a quantity; undefined where `text` is none. A bare number is as good as its text. */
-export function parseQuantity(text: string | number): Quantity | undefined {
-  const match = shape.exec(String(text))
+export const parseQuantity = (text: string | number): Quantity | undefined => parse(String(text))
+
+const parse = memoised((text): Quantity | undefined => {
+  const match = shape.exec(text)
   if (!match || text === "") return undefined
   const [, sign, whole = "", fraction = "", suffix = ""] = match
   // Without digits upstream reads the signed zero, but only where nothing follows.
@@ -32,7 +35,7 @@ export function parseQuantity(text: string | number): Quantity | undefined {
     : shiftUp(digits, 9 + scale.exponent - fraction.length)
   const format = scale.format === "BinarySI" && nanos < giga && nanos > 0n ? "DecimalSI" : scale.format
   return { nanos: sign === "-" ? -nanos : nanos, format }
-}
+})
 
 function scaleOf(suffix: string): { exponent: number; format: QuantityFormat } | undefined {
   if (Object.hasOwn(decimal, suffix)) return { exponent: decimal[suffix] as number, format: "DecimalSI" }

@@ -1,4 +1,5 @@
 import { equalJson, type Json } from "../base/json.ts"
+import { derived } from "../base/memo.ts"
 import { nextOnGrid, seconds, type Micros } from "../base/time.ts"
 import { formatTime, parseInstant } from "../api/instant.ts"
 import type { ApiObject } from "../api/meta.ts"
@@ -78,16 +79,10 @@ interface Signs {
 }
 
 // A Node changes every five minutes, and is looked at with every Lease that is renewed, each ten seconds.
-const knownSigns = new WeakMap<Node, Signs>()
-
-function signsOf(node: Node): Signs {
-  let signs = knownSigns.get(node)
-  if (!signs) {
-    const heartbeat = (node.status?.conditions ?? []).map(({ type, status, lastHeartbeatTime = "" }) => `${type}=${status}@${lastHeartbeatTime}`).join(" ")
-    knownSigns.set(node, (signs = { heartbeat, reported: conditionOf(node, "Ready") !== undefined, counted: countedAs(node) }))
-  }
-  return signs
-}
+const signsOf = derived((node: Node): Signs => {
+  const heartbeat = (node.status?.conditions ?? []).map(({ type, status, lastHeartbeatTime = "" }) => `${type}=${status}@${lastHeartbeatTime}`).join(" ")
+  return { heartbeat, reported: conditionOf(node, "Ready") !== undefined, counted: countedAs(node) }
+})
 
 /** Nodes with that label come and go as they like, and say nothing about their zone. */
 function countedAs(node: Node): Counted {

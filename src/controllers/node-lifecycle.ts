@@ -1,3 +1,4 @@
+import { derived } from "../base/memo.ts"
 import type { Micros } from "../base/time.ts"
 import { readOf, settled, type Controller, type Plan, type Seen, type View } from "./contract.ts"
 import { conditionOf, declareUnknown, monitorGrace, nextLook, nodeEvent, observeHealth, silentAt, type Counted, type Health, type Node } from "./node-health.ts"
@@ -74,17 +75,8 @@ function reconcileNode(key: string, view: View): Plan {
 const inGrace = (node: Node, until: Micros): Plan => ({ type: "wait", until, why: "node-lifecycle/grace", about: { until, grace: monitorGrace }, read: [readOf(node)] })
 
 // Nearly every look follows a renewed Lease and finds a Node in order that has not changed since the last one: only its grace moves.
-const orderly = new WeakMap<Node, boolean>()
-
 /** Whether a Node is ready and asks nothing of this controller as long as it is not silent. */
-function isInOrder(node: Node): boolean {
-  let known = orderly.get(node)
-  if (known === undefined) {
-    known = isReady(node) && !hasExecuteTaints(node) && !scheduleSwap(node, undefined) && !mendLabels(node)
-    orderly.set(node, known)
-  }
-  return known
-}
+const isInOrder = derived((node: Node) => isReady(node) && !hasExecuteTaints(node) && !scheduleSwap(node, undefined) && !mendLabels(node))
 
 const isReady = (node: Node): boolean => conditionOf(node, "Ready") !== undefined && executeTaintFor(node) === undefined
 

@@ -2,6 +2,7 @@ import { equalJson, type Json } from "../base/json.ts"
 import { controllerOf, keyOf, type ApiObject, type OwnerReference } from "../api/meta.ts"
 import { objectPath } from "../api/path.ts"
 import { fromObject, matches, type LabelSelector, type SelectorObject } from "../api/selectors.ts"
+import { derived } from "../base/memo.ts"
 import { sources, type Source, type View, type Write } from "./contract.ts"
 
 /** A kind whose objects take others under their management. */
@@ -15,20 +16,14 @@ export const managedBy = ({ apiVersion, kind }: Managing, { metadata: { name, ui
 
 const isManagedBy = (object: ApiObject, { metadata }: ApiObject): boolean => controllerOf(object)?.uid === metadata.uid
 
-const selectors = new WeakMap<ApiObject, LabelSelector>()
-
 /** The selector of a workload; one that the server would refuse takes nothing. */
-function selectorOf(owner: ApiObject & { readonly spec?: { readonly selector?: SelectorObject | Readonly<Record<string, string>> } }): LabelSelector {
-  const known = selectors.get(owner)
-  if (known) return known
+const selectorOf = derived((owner: ApiObject & { readonly spec?: { readonly selector?: SelectorObject | Readonly<Record<string, string>> } }): LabelSelector => {
   const selected = owner.spec?.selector ?? {}
   // That of a ReplicationController is a plain map.
   const { matchLabels, matchExpressions } = (owner.kind === "ReplicationController" ? { matchLabels: selected } : selected) as SelectorObject
   const parsed = fromObject({ ...(matchLabels ? { matchLabels } : {}), ...(matchExpressions ? { matchExpressions } : {}) })
-  const selector = parsed.ok && parsed.value.length > 0 ? parsed.value : nothing
-  selectors.set(owner, selector)
-  return selector
-}
+  return parsed.ok && parsed.value.length > 0 ? parsed.value : nothing
+})
 
 const nothing: LabelSelector = [{ key: "kubernetes.io/nothing", operator: "in", values: [] }]
 

@@ -2,6 +2,7 @@ import { deepFreeze } from "../base/freeze.ts"
 import type { Node } from "../api/kinds/node.ts"
 import { isSidecar, type Pod } from "../api/kinds/pod/types.ts"
 import { amountsOf, minus, plus, podRequests, type Amounts } from "../api/rules/pod-requests.ts"
+import { derived } from "../base/memo.ts"
 
 /** A Pod with what the scheduler counts of it. */
 export interface PodInfo {
@@ -35,17 +36,10 @@ export interface NodeInfo {
 const assumed: Amounts = { cpu: 100, memory: 200 * 1024 * 1024 }
 
 // Pods are frozen and looked at for each node again: what is counted of them is kept beside them.
-const known = new WeakMap<Pod, PodInfo>()
-
-export function podInfo(pod: Pod): PodInfo {
-  let info = known.get(pod)
-  if (!info) {
-    const allocated = Boolean(pod.spec.nodeName)
-    info = deepFreeze({ pod, requests: podRequests(pod, { allocated }), weights: podRequests(pod, { allocated, assumed }), ports: hostPorts(pod) })
-    known.set(pod, info)
-  }
-  return info
-}
+export const podInfo = derived((pod: Pod): PodInfo => {
+  const allocated = Boolean(pod.spec.nodeName)
+  return deepFreeze({ pod, requests: podRequests(pod, { allocated }), weights: podRequests(pod, { allocated, assumed }), ports: hostPorts(pod) })
+})
 
 /** Ports that a Pod takes of its node: those of containers that run beside each other. */
 export function hostPorts({ spec }: Pod): readonly HostPort[] {

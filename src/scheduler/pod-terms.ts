@@ -1,5 +1,6 @@
 import type { Pod, PodSpec } from "../api/kinds/pod/types.ts"
 import { fromObject, matches, type Labels, type LabelSelector, type SelectorObject } from "../api/selectors.ts"
+import { derived } from "../base/memo.ts"
 import type { Snapshot } from "./framework.ts"
 import type { NodeInfo, PodInfo } from "./node-info.ts"
 
@@ -26,21 +27,16 @@ type Affinity = NonNullable<PodSpec["affinity"]>
 type Term = NonNullable<NonNullable<Affinity["podAffinity"]>["requiredDuringSchedulingIgnoredDuringExecution"]>[number]
 
 const none: PodTerms = { near: [], apart: [], ratherNear: [], ratherApart: [] }
-const known = new WeakMap<Pod, PodTerms>()
 
-export function termsOf(pod: Pod): PodTerms {
+export const termsOf = (pod: Pod): PodTerms => (pod.spec.affinity?.podAffinity || pod.spec.affinity?.podAntiAffinity ? compileTerms(pod) : none)
+
+const compileTerms = derived((pod: Pod): PodTerms => {
   const { podAffinity, podAntiAffinity } = pod.spec.affinity ?? {}
-  if (!podAffinity && !podAntiAffinity) return none
-  let terms = known.get(pod)
-  if (!terms) {
-    const compile = (term: Term, weight = 0): PodTerm => compileTerm(pod, term, weight)
-    const required = (side: Affinity["podAffinity"]): readonly PodTerm[] => (side?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map((term) => compile(term))
-    const preferred = (side: Affinity["podAffinity"]): readonly PodTerm[] => (side?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(({ podAffinityTerm, weight }) => compile(podAffinityTerm, weight))
-    terms = { near: required(podAffinity), apart: required(podAntiAffinity), ratherNear: preferred(podAffinity), ratherApart: preferred(podAntiAffinity) }
-    known.set(pod, terms)
-  }
-  return terms
-}
+  const compile = (term: Term, weight = 0): PodTerm => compileTerm(pod, term, weight)
+  const required = (side: Affinity["podAffinity"]): readonly PodTerm[] => (side?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map((term) => compile(term))
+  const preferred = (side: Affinity["podAffinity"]): readonly PodTerm[] => (side?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(({ podAffinityTerm, weight }) => compile(podAffinityTerm, weight))
+  return { near: required(podAffinity), apart: required(podAntiAffinity), ratherNear: preferred(podAffinity), ratherApart: preferred(podAntiAffinity) }
+})
 
 const selectorOf = (object: unknown): LabelSelector | undefined => {
   const read = object === undefined ? undefined : fromObject(object as SelectorObject)
@@ -69,11 +65,5 @@ export function means({ selector, namespaces, namespaceSelector }: PodTerm, { me
 export const allMean = (terms: readonly PodTerm[], pod: Pod, namespaces: Namespaces): boolean => terms.length > 0 && terms.every((term) => means(term, pod, namespaces))
 
 // A node's Pods change only with its NodeInfo: so a decision asks each Pod once.
-const particular = new WeakMap<NodeInfo, readonly PodInfo[]>()
-
 /** The Pods of a node that ask anything of their company. */
-export function particularOn(node: NodeInfo): readonly PodInfo[] {
-  let found = particular.get(node)
-  if (!found) particular.set(node, (found = node.pods.filter(({ pod }) => termsOf(pod) !== none)))
-  return found
-}
+export const particularOn = derived(({ pods }: NodeInfo): readonly PodInfo[] => pods.filter(({ pod }) => termsOf(pod) !== none))

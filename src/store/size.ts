@@ -1,4 +1,5 @@
-import type { Json, JsonObject } from "../base/json.ts"
+import { isObject, type Json, type JsonObject } from "../base/json.ts"
+import { derived } from "../base/memo.ts"
 import type { KeyValue } from "./key-value.ts"
 
 /** What a key costs besides its value, by etcd's own estimate. */
@@ -15,5 +16,8 @@ function bytesOf(value: Json): number {
   return bytes
 }
 
+/** It is asked when a value is proposed, when it is written by each member, and when it is compacted. */
+const bytesOfObject = derived<JsonObject, number>(bytesOf)
+
 /** What a version takes as long as it can be read. */
-export const bytesOfVersion = ({ key, value }: Pick<KeyValue, "key" | "value">): number => keyBytes + key.length + bytesOf(value)
+export const bytesOfVersion = ({ key, value }: Pick<KeyValue, "key" | "value">): number => keyBytes + key.length + (isObject(value) ? bytesOfObject(value) : bytesOf(value))

@@ -1,6 +1,7 @@
 import { matchesFields } from "../../api/field-selectors.ts"
 import type { ApiObject, WatchEvent, WatchEventType } from "../../api/meta.ts"
 import { matches } from "../../api/selectors.ts"
+import { derived } from "../../base/memo.ts"
 import type { Context, EventId } from "../../sim/types.ts"
 import { serve, type Resource, type Resources } from "../resources.ts"
 import type { ApiServerState } from "../state.ts"
@@ -58,14 +59,7 @@ export function selects({ labels, fields }: Pick<WatchPlan, "labels" | "fields">
   return (labels.length === 0 || matches(labels, metadata.labels)) && (fields.length === 0 || matchesFields(resource.kind, fields, serve(resource, object)))
 }
 
-// Watch after watch begins with the same objects; they share the telling.
-const listed = new WeakMap<ApiObject, WatchEvent>()
-
-/** An object as a watch begins with it. */
-export function wrapListed(object: ApiObject): WatchEvent {
-  let event = listed.get(object)
-  if (!event) listed.set(object, (event = wrap("ADDED", object)))
-  return event
-}
+/** An object as a watch begins with it. Watch after watch begins with the same objects; they share the telling. */
+export const wrapListed = derived((object: ApiObject) => wrap("ADDED", object))
 
 const wrap = (type: WatchEventType, object: ApiObject): WatchEvent => Object.freeze({ type, object })

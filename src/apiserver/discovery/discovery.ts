@@ -2,6 +2,7 @@ import { apiVersionOf } from "../../api/meta.ts"
 import type { Registry } from "../../api/registry.ts"
 import { deepFreeze } from "../../base/freeze.ts"
 import type { Json } from "../../base/json.ts"
+import { derived } from "../../base/memo.ts"
 import { groupsOf, resourcesIn, type Below, type Group } from "./groups.ts"
 
 /**
@@ -13,13 +14,7 @@ export interface Discovery {
   readonly aggregated: ReadonlyMap<string, Json>
 }
 
-const known = new WeakMap<Registry, Discovery>()
-
-export function discoveryOf(registry: Registry): Discovery {
-  let discovery = known.get(registry)
-  if (!discovery) known.set(registry, (discovery = discover(registry)))
-  return discovery
-}
+export const discoveryOf = derived(discover)
 
 /** What `/api` says: the versions of the core group, and where the server is. */
 export const apiVersions = (registry: Registry, address: string): Json => ({

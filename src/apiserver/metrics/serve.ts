@@ -6,6 +6,7 @@ import type { ApiObject, Status } from "../../api/meta.ts"
 import type { ResourceList } from "../../api/rules/resources.ts"
 import { isFailure, notFound } from "../../api/status.ts"
 import { formatDuration } from "../../base/duration.ts"
+import { derived } from "../../base/memo.ts"
 import { seconds, type Micros } from "../../base/time.ts"
 import type { HttpResponse } from "../../net/http.ts"
 import { cachedList, instantNow, type Asking } from "../asks.ts"
@@ -22,14 +23,9 @@ import { listOptions } from "../verbs/list-options.ts"
 const ageMin = seconds(10)
 const windowMax = seconds(15)
 
-const known = new WeakMap<Resources, Resources>()
-
 /** The server with these kinds. */
-export function extend(server: Server): Server {
-  let resources = known.get(server.resources)
-  if (!resources) known.set(server.resources, (resources = resourcesOf(server.resources.registry.with([nodeMetrics, podMetrics]))))
-  return { ...server, resources }
-}
+export const extend = (server: Server): Server => ({ ...server, resources: extended(server.resources) })
+const extended = derived(({ registry }: Resources) => resourcesOf(registry.with([nodeMetrics, podMetrics])))
 
 /** GET of one object or of all. */
 export function* serveMetrics(exchange: Exchange): Asking<Answer | Status> {

@@ -4,6 +4,7 @@ import { isReady, isSidecar, type Pod } from "../../api/kinds/pod/types.ts"
 import type { Service, ServiceSpec } from "../../api/kinds/service.ts"
 import { keyOf, type ApiObject } from "../../api/meta.ts"
 import { fromMap, matches, type LabelSelector } from "../../api/selectors.ts"
+import { derived } from "../../base/memo.ts"
 import type { Seen, View } from "../contract.ts"
 
 export type ServicePort = NonNullable<ServiceSpec["ports"]>[number]
@@ -14,17 +15,7 @@ export const triggerTimeAnnotation = "endpoints.kubernetes.io/last-change-trigge
 /** Whether controllers keep this Service's endpoints: without a selector somebody else does, and an ExternalName has none. */
 export const hasOwnEndpoints = (service: Service): boolean => service.spec?.type !== "ExternalName" && selectorOf(service) !== undefined
 
-const selectors = new WeakMap<Service, LabelSelector>()
-
-function selectorOf(service: Service): LabelSelector | undefined {
-  const known = selectors.get(service)
-  if (known) return known
-  const { selector } = service.spec ?? {}
-  if (!selector || Object.keys(selector).length === 0) return undefined
-  const parsed = fromMap(selector)
-  selectors.set(service, parsed)
-  return parsed
-}
+const selectorOf = derived(({ spec }: Service): LabelSelector | undefined => (spec?.selector && Object.keys(spec.selector).length > 0 ? fromMap(spec.selector) : undefined))
 
 /** The Pods that a Service selects, in the order of their keys. */
 export function selectedPods(service: Service, view: View): readonly Pod[] {

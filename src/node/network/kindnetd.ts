@@ -1,4 +1,5 @@
 import type { ApiObject } from "../../api/meta.ts"
+import { derived } from "../../base/memo.ts"
 import { nextOnGrid, seconds, type Micros } from "../../base/time.ts"
 import { apiClient, asker, hear, type ApiClient } from "../../client/api-client.ts"
 import { concerns, follow, hearInformer, informer, objectsOf, type Change, type Informer } from "../../client/informer.ts"
@@ -61,21 +62,14 @@ function setAll({ nodes }: KindnetState, context: Context): void {
   setRoutes(context, [...others, ...routes.map((route) => fromHere(context, route))])
 }
 
-// Each machine asks for the same nodes.
-const routes = new WeakMap<ApiObject, Route>()
-
 /** The way from other machines to a node's block; undefined as long as it has no block or no address. */
-function routeTo(object: ApiObject | undefined): Route | undefined {
-  if (!object) return undefined
-  const known = routes.get(object)
-  if (known) return known
-  const { spec, status } = object as Node
+const routeTo = (node: ApiObject | undefined): Route | undefined => node && routeOf(node as Node)
+
+// Each machine asks for the same nodes.
+const routeOf = derived(({ spec, status }: Node): Route | undefined => {
   const via = status?.addresses?.find(({ type }) => type === "InternalIP")?.address
-  if (spec?.podCIDR === undefined || via === undefined) return undefined
-  const route: Route = Object.freeze({ to: spec.podCIDR, via, device: "eth0" })
-  routes.set(object, route)
-  return route
-}
+  return spec?.podCIDR === undefined || via === undefined ? undefined : Object.freeze({ to: spec.podCIDR, via, device: "eth0" })
+})
 
 const fromHere = (context: Context, route: Route): Route => (route.via === ownAddress(context) ? { to: route.to, device: "cni0" } : route)
 

@@ -10,7 +10,7 @@ import { findImage } from "../images/index.ts"
 import { parseReference } from "../images/reference.ts"
 import { filesOf, type ProcessConfig } from "../programs/contract.ts"
 import type { ContainerEnded, NewContainer, NewProcess, RuntimeAsk } from "./contract.ts"
-import { imageIn, podIn, podsIn, podsKey, processIn, type RuntimeContainer } from "./records.ts"
+import { imageIn, podIn, podsIn, podKey, processIn, type RuntimeContainer } from "./records.ts"
 import { stopSandboxes } from "./sandboxes.ts"
 import { hexadecimal, store, sync, type Running, type RuntimeState } from "./state.ts"
 import { terminationMessage } from "./termination-message.ts"
@@ -115,7 +115,7 @@ export function removePod(state: RuntimeState, context: Context, uid: string): v
     if (process !== undefined) forgetProcess(state, context, process)
     wipe(context, id)
   }
-  context.disk.remove(podsKey + uid)
+  context.disk.remove(podKey(uid))
   sync(state, context)
 }
 

@@ -1,3 +1,4 @@
+import { memoised } from "../../base/memo.ts"
 import type { Micros } from "../../base/time.ts"
 import type { ActorId, Disk } from "../../sim/types.ts"
 
@@ -63,12 +64,13 @@ export interface StoredImage {
   readonly digest: string
 }
 
-export const podsKey = "runtime/pods/"
+const podsKey = "runtime/pods/"
+export const podKey = memoised((uid) => podsKey + uid)
 const imagesKey = "runtime/images/"
 export const imageKey = (full: string): string => imagesKey + full
 
 /** What the runtime has of a Pod. */
-export const podIn = (disk: Pick<Disk, "read">, uid: string): RuntimePod => (disk.read(podsKey + uid) as RuntimePod | undefined) ?? noRuntimePod
+export const podIn = (disk: Pick<Disk, "read">, uid: string): RuntimePod => (disk.read(podKey(uid)) as RuntimePod | undefined) ?? noRuntimePod
 
 /** All Pods of which the runtime has anything, by uid. */
 export const podsIn = (disk: Disk): readonly (readonly [uid: string, pod: RuntimePod])[] => Array.from(disk.entries(podsKey, `${podsKey}~`), ([key, pod]) => [key.slice(podsKey.length), pod as RuntimePod])

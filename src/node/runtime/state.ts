@@ -5,7 +5,7 @@ import type { Micros } from "../../base/time.ts"
 import { noSockets, type Sockets } from "../../net/sockets.ts"
 import type { Context, EventId } from "../../sim/types.ts"
 import type { Caller, PulledImage } from "./contract.ts"
-import { imageKey, podIn, podsKey, type RuntimePod, type StoredImage } from "./records.ts"
+import { imageKey, podIn, podKey, type RuntimePod, type StoredImage } from "./records.ts"
 
 export interface RuntimeConfig {
   /** Where images come from. */
@@ -63,7 +63,7 @@ export const newRuntime = (config: RuntimeConfig): RuntimeState => ({
 
 /** Changes what is kept of a Pod. */
 export function store(state: RuntimeState, context: Context, uid: string, fields: Partial<RuntimePod>): void {
-  context.disk.write(podsKey + uid, { ...podIn(context.disk, uid), ...fields })
+  context.disk.write(podKey(uid), { ...podIn(context.disk, uid), ...fields })
   sync(state, context)
 }
 

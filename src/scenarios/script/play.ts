@@ -1,7 +1,8 @@
 import type { Vocabulary } from "../../base/cel/compile.ts"
 import { fuelMax } from "../../base/cel/run.ts"
 import { isList, type Type, type Value } from "../../base/cel/types.ts"
-import type { Json } from "../../base/json.ts"
+import { isObject, type Json, type JsonObject } from "../../base/json.ts"
+import { derived } from "../../base/memo.ts"
 import { fieldAt, type Problem } from "../../base/shape/shape.ts"
 import type { Micros } from "../../base/time.ts"
 import type { Scene } from "../conditions/scene.ts"
@@ -61,14 +62,11 @@ export interface Hint {
 type Read = { readonly play: Play } | { readonly problems: readonly Problem[] }
 
 /** Scripts are frozen, and read once. */
-const known = new WeakMap<object, Read>()
+const readFrozen = derived<JsonObject, Read>(readAnew)
 
 /** Reads a script; or tells all that is wrong with it, by the names of its fields. */
 export function readPlay(script: Json): Read {
-  const before = typeof script === "object" && script !== null ? known.get(script) : undefined
-  const read = before ?? readAnew(script)
-  if (typeof script === "object" && script !== null && Object.isFrozen(script)) known.set(script, read)
-  return read
+  return isObject(script) && Object.isFrozen(script) ? readFrozen(script) : readAnew(script)
 }
 
 function readAnew(value: Json): Read {

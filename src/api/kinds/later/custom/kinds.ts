@@ -1,5 +1,6 @@
 import { equalJson, type Json, type JsonObject } from "../../../../base/json.ts"
 import { textAt } from "../../../../base/json-path.ts"
+import { derived } from "../../../../base/memo.ts"
 import { refusal, success, type Result } from "../../../../base/result.ts"
 import { deepFreeze } from "../../../../base/freeze.ts"
 import { draftOf } from "../../../draft.ts"
@@ -23,17 +24,11 @@ import { fill, prune, pruneNulls, type Fields } from "./shape.ts"
 import { valueErrors } from "./value-errors.ts"
 import { byAge } from "./version-order.ts"
 
-const made = new WeakMap<Definition, readonly Kind[]>()
-
 /** The kinds that a CustomResourceDefinition makes: one for each version that is served, the preferred one first; none before its names are accepted. While it goes, its objects are deleted in the version in which they are stored. */
-export function kindsOf(definition: Definition): readonly Kind[] {
-  const known = made.get(definition)
-  if (known) return known
+export const kindsOf = derived((definition: Definition): readonly Kind[] => {
   const versions = isTrue(definition, "Established") ? definition.spec.versions.filter(({ served, storage }) => served || (storage && definition.metadata.deletionTimestamp !== undefined)).toSorted((a, b) => byAge(a.name, b.name)) : []
-  const kinds = versions.map((version) => kindOf(definition, version))
-  made.set(definition, kinds)
-  return kinds
-}
+  return versions.map((version) => kindOf(definition, version))
+})
 
 const schemaOf = ({ schema }: Version): Schema | undefined => schema?.openAPIV3Schema as Schema | undefined
 

@@ -1,3 +1,4 @@
+import { derived } from "../../../../base/memo.ts"
 import { RE2JS, RE2JSSyntaxException } from "re2js"
 import { equalJson, isObject, type Json, type JsonObject } from "../../../../base/json.ts"
 import { invalid, notSupported, required, tooLong, tooMany, type FieldError } from "../../../field-error.ts"
@@ -192,10 +193,4 @@ function mismatch(text: string, schema: Schema & { readonly pattern: string }): 
 }
 
 /** Read once for each schema. */
-const expressions = new WeakMap<Schema, RE2JS>()
-
-function expressionOf(schema: Schema & { readonly pattern: string }): RE2JS {
-  const known = expressions.get(schema) ?? RE2JS.compile(schema.pattern)
-  expressions.set(schema, known)
-  return known
-}
+const expressionOf = derived((schema: Schema & { readonly pattern: string }) => RE2JS.compile(schema.pattern))
