@@ -21,10 +21,7 @@ export class Running implements Context {
 
   constructor(kernel: Machine) {
     this.#kernel = kernel
-    this.disk = diskOf(
-      () => ({ disk: this.owner.disk, fsyncMicros: this.owner.spec.fsyncMicros }),
-      () => this,
-    )
+    this.disk = diskOf(() => this.owner, () => this)
   }
 
   /** Points the context at `actor` on `host`, and gives what was there, for {@link restore}. */
@@ -95,7 +92,7 @@ export class Running implements Context {
     return this.#kernel.hosts
   }
 
-  get scratch(): Map<string, unknown> {
+  get scratch(): Map<string | number, unknown> {
     return this.#kernel.scratchOf(this.actor)
   }
 
@@ -171,10 +168,9 @@ export class Running implements Context {
       actor.chance = turn
       actor.streams = new Map()
     }
-    const before = actor.streams.get(purpose) ?? openStream(seed, `${this.#drawer}/${purpose}${turn === 0 ? "" : `/${turn}`}`)
-    const { value, stream } = drawFrom(before, below)
-    actor.streams.set(purpose, stream)
-    return value
+    let stream = actor.streams.get(purpose)
+    if (!stream) actor.streams.set(purpose, (stream = openStream(seed, `${this.#drawer}/${purpose}${turn === 0 ? "" : `/${turn}`}`)))
+    return drawFrom(stream, below)
   }
 
   /** Whatever the seed, nobody draws the same names twice in one world. */

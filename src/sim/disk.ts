@@ -1,20 +1,17 @@
 import { deepFreeze } from "../base/freeze.ts"
 import { Table } from "../base/table.ts"
-import type { Body, Context, Disk } from "./types.ts"
+import type { Body, Context, Disk, HostSpec } from "./types.ts"
 
-/** The last value of each key that was written; undefined where it was removed. */
-type Writes = Table<string, unknown>
+type Files = Table<string, unknown>
 
 /** The disk's memory, as part of its host. */
 export interface DiskState {
   /** What processes see. */
-  view: Table<string, unknown>
+  view: Files
   /** What a crash leaves. */
-  durable: Table<string, unknown>
-  /** Writes since the last sync began. */
-  fresh: Writes
-  /** Those that each sync under way covers, by its number: nobody changes them any more. */
-  syncing: Table<number, Writes>
+  durable: Files
+  /** What processes saw when each sync under way began, by its number. */
+  syncing: Table<number, Files>
   syncs: number
 }
 
@@ -28,14 +25,15 @@ export interface DiskSynced extends Body {
 /** A disk that holds these files and nothing else. */
 export function newDisk(files: Readonly<Record<string, unknown>> = {}): DiskState {
   const durable = new Table<string, unknown>(Object.entries(files).map(([key, value]) => [key, deepFreeze(value)]))
-  return { view: durable.clone(), durable, fresh: new Table(), syncing: new Table(), syncs: 0 }
+  return { view: durable.clone(), durable, syncing: new Table(), syncs: 0 }
 }
 
 /** The machine's owner moves a file, and waits until the disk has it; nothing where there is none. */
-export function moveFile({ view, durable }: DiskState, from: string, to: string): boolean {
+export function moveFile({ view, durable, syncing }: DiskState, from: string, to: string): boolean {
   const value = view.get(from)
   if (value === undefined) return false
-  for (const table of [view, durable]) {
+  for (const [sync, files] of syncing.clone().entries()) syncing.set(sync, files.clone())
+  for (const table of [view, durable, ...syncing.values()]) {
     table.delete(from)
     table.set(to, value)
   }
@@ -45,7 +43,6 @@ export function moveFile({ view, durable }: DiskState, from: string, to: string)
 export const cloneDisk = (disk: DiskState): DiskState => ({
   view: disk.view.clone(),
   durable: disk.durable.clone(),
-  fresh: disk.fresh.clone(),
   syncing: disk.syncing.clone(),
   syncs: disk.syncs,
 })
@@ -53,28 +50,23 @@ export const cloneDisk = (disk: DiskState): DiskState => ({
 /** Power is lost: only what was synced remains. */
 export function loseUnsynced(disk: DiskState): void {
   disk.view = disk.durable.clone()
-  disk.fresh = new Table()
   disk.syncing = new Table()
 }
 
 /** A sync is done, and with it all that was written before it. It covers nothing where the power was lost meanwhile. */
-export function makeDurable({ durable, syncing }: DiskState, sync: number): void {
-  for (const number of syncing.keys(undefined, sync + 1)) {
-    for (const [key, value] of syncing.get(number)?.entries() ?? []) {
-      if (value === undefined) durable.delete(key)
-      else durable.set(key, value)
-    }
-    syncing.delete(number)
-  }
+export function makeDurable(disk: DiskState, sync: number): void {
+  const synced = disk.syncing.get(sync)
+  if (!synced) return
+  disk.durable = synced.clone()
+  for (const number of disk.syncing.keys(undefined, sync + 1)) disk.syncing.delete(number)
 }
 
 /** How the kernel hands a host's disk to a process: `host` gives the disk that is meant and how a sync is scheduled. */
-export function diskOf(host: () => { disk: DiskState; fsyncMicros: number }, context: () => Context): Disk {
+export function diskOf(host: () => { readonly disk: DiskState; readonly spec: Pick<HostSpec, "fsyncMicros"> }, context: () => Context): Disk {
   const put = (key: string, value: unknown): void => {
     const { disk } = host()
     if (value === undefined) disk.view.delete(key)
     else disk.view.set(key, deepFreeze(value))
-    disk.fresh.set(key, value)
   }
   return {
     read: (key) => host().disk.view.get(key),
@@ -82,12 +74,11 @@ export function diskOf(host: () => { disk: DiskState; fsyncMicros: number }, con
     write: put,
     remove: (key) => put(key, undefined),
     sync(done) {
-      const { disk, fsyncMicros } = host()
+      const { disk, spec } = host()
       const { now, self, incarnation: life } = context()
-      disk.syncing.set(++disk.syncs, disk.fresh)
-      disk.fresh = new Table()
+      disk.syncing.set(++disk.syncs, disk.view.clone())
       const body: DiskSynced = { type: "disk/synced", sync: disk.syncs, done }
-      context().send(self, life, (now + fsyncMicros) as typeof now, body)
+      context().send(self, life, (now + spec.fsyncMicros) as typeof now, body)
     },
   }
 }

@@ -53,7 +53,7 @@ export const noFlows = (): Flows => ({ next: 1, running: new Table() })
 export function start<Ask, S>(driver: FlowDriver<Ask, S>, state: S, context: Context, name: string, args: unknown): number {
   const flows = driver.flows(state)
   const flow = flows.next++
-  const record: FlowRecord = Object.freeze({ name, args: deepFreeze(args), results: Object.freeze([]) })
+  const record: FlowRecord = { name, args: deepFreeze(args), results: [] }
   flows.running.set(flow, record)
   drive(driver, state, context, flow, record, liveGenerator(driver, context, flow, record))
   return flow
@@ -70,10 +70,9 @@ export function resume<Ask, S>(driver: FlowDriver<Ask, S>, state: S, context: Co
 
 /** Forgets a flow whose caller is gone. */
 export function drop<Ask, S>(driver: Pick<FlowDriver<Ask, S>, "flows">, state: S, context: Context, flow: number): void {
-  const key = `flow/${flow}`
   driver.flows(state).running.delete(flow)
-  context.cancel(key)
-  context.scratch.delete(key)
+  context.cancel(`flow/${flow}`)
+  context.scratch.delete(flow)
 }
 
 /** A generator and the results that it has been given; kept only as long as the world goes straight on. */
@@ -103,7 +102,7 @@ function drive<Ask, S>(driver: FlowDriver<Ask, S>, state: S, context: Context, f
 /** Only a flow that waits can be in a checkpoint: the results since it last waited are written at once, not one by one. */
 function keepResults(running: Flows["running"], flow: number, { results }: Live): void {
   const record = running.get(flow)
-  if (record && record.results.length < results.length) running.set(flow, Object.freeze({ ...record, results: Object.freeze([...results]) }))
+  if (record && record.results.length < results.length) running.set(flow, { name: record.name, args: record.args, results: results.slice() })
 }
 
 function feed<Ask, S>({ resultsMax = resultsUsual }: FlowDriver<Ask, S>, live: Live, { name }: FlowRecord, result: unknown): void {
@@ -113,15 +112,14 @@ function feed<Ask, S>({ resultsMax = resultsUsual }: FlowDriver<Ask, S>, live: L
 }
 
 function liveGenerator<Ask, S>(driver: FlowDriver<Ask, S>, context: Context, flow: number, record: FlowRecord): Live {
-  const key = `flow/${flow}`
-  const known = context.scratch.get(key) as Live | undefined
+  const known = context.scratch.get(flow) as Live | undefined
   if (known) return known
   const body = driver.bodies[record.name]
   assert(body, "there is no such flow", record.name)
   const generator = body(record.args as never) as Flow<unknown, unknown>
   const live: Live = { generator, results: [], step: generator.next() }
   for (const result of record.results) feed(driver, live, record, result)
-  context.scratch.set(key, live)
+  context.scratch.set(flow, live)
   return live
 }
 

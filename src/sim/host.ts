@@ -115,7 +115,7 @@ export function copyActor(actor: Actor, age: number): Actor {
     age,
     state: copyState(actor.state),
     timers: new Map(actor.timers),
-    streams: new Map(actor.streams),
+    streams: new Map(Array.from(actor.streams, ([purpose, stream]) => [purpose, stream.clone()])),
     held: actor.held?.clone(),
   }
 }

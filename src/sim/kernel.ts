@@ -1,4 +1,5 @@
 import { assert } from "../base/assert.ts"
+import { deepFreeze } from "../base/freeze.ts"
 import { emptyHash, hex, type Hash } from "../base/hash.ts"
 import type { Json } from "../base/json.ts"
 import { never, type Micros } from "../base/time.ts"
@@ -41,7 +42,9 @@ export class Kernel implements Machine {
   #followed = false
   /** The pending events that are effects of what a learner did. */
   readonly #followedEvents: Set<Event>
-  readonly #scratch = new Map<ActorId, { incarnation: number; memory: Map<string, unknown> }>()
+  readonly #scratch = new Map<ActorId, { incarnation: number; memory: Map<string | number, unknown> }>()
+  /** Who runs a program, until one such process begins or ends. */
+  readonly #overlooked = new Map<string, readonly ActorId[]>()
   readonly #context: Running
 
   /** A new world at time 0, or the moment that `from` holds. */
@@ -176,7 +179,7 @@ export class Kernel implements Machine {
   emit(host: Host, draft: Draft): number {
     const { at } = draft
     assert(at > this.#now && Number.isSafeInteger(at), "an event is sent for a time that is not at least 1 µs later", at)
-    if (this.setup.strict) freezeBody(draft.body)
+    if (this.setup.strict) deepFreeze(draft.body)
     const seq = ++host.seq
     const { to, incarnation, timer, body, cause, parts } = draft
     const event: Event = { at, from: host.id, seq, to, incarnation, timer, body, cause, parts, followed: this.#followed && draft.follows !== false }
@@ -192,18 +195,18 @@ export class Kernel implements Machine {
   }
 
   overlook(program: string): readonly State[] {
-    const found: State[] = []
-    for (const { id, actors } of this.#hosts) {
-      const actor = this.owns(id) ? actors.find((each) => each?.program === program && each.condition !== "ended") : undefined
-      if (actor) found.push(actor.state)
+    let ids = this.#overlooked.get(program)
+    if (!ids) {
+      ids = this.#hosts.flatMap(({ id, actors }) => (this.owns(id) ? (actors.find((each) => each?.program === program && each.condition !== "ended")?.id ?? []) : []))
+      this.#overlooked.set(program, ids)
     }
-    return found
+    return ids.map((id) => this.#hosts[hostOf(id) - 1]?.actors[slotOf(id)]?.state as State)
   }
 
-  scratchOf(actor: Actor): Map<string, unknown> {
+  scratchOf(actor: Actor): Map<string | number, unknown> {
     const kept = this.#scratch.get(actor.id)
     if (kept?.incarnation === actor.incarnation) return kept.memory
-    const memory = new Map<string, unknown>()
+    const memory = new Map<string | number, unknown>()
     this.#scratch.set(actor.id, { incarnation: actor.incarnation, memory })
     return memory
   }
@@ -238,6 +241,7 @@ export class Kernel implements Machine {
     const program = this.setup.programs[actor.program]
     assert(program, "there is no such program", actor.program)
     actor.since = this.#now
+    this.#overlooked.delete(actor.program)
     this.within(host, actor, (context) => {
       actor.state = program.start(context, actor.config)
     })
@@ -267,6 +271,7 @@ export class Kernel implements Machine {
     actor.held = undefined
     for (const [key, slot] of host.bindings) if (slot === actor.slot) host.bindings.delete(key)
     this.#scratch.delete(actor.id)
+    this.#overlooked.delete(actor.program)
   }
 
   /** Calls `action` with the context of `actor`. */
@@ -385,10 +390,4 @@ export class Kernel implements Machine {
     this.#context.restore(before)
     this.observer?.handled?.(event, actor.name)
   }
-}
-
-function freezeBody(value: unknown): void {
-  if (typeof value !== "object" || value === null || Object.isFrozen(value)) return
-  for (const key in value) freezeBody((value as Record<string, unknown>)[key])
-  Object.freeze(value)
 }

@@ -77,7 +77,7 @@ export interface Machine {
   /** Takes a process's memory, timers and names away. */
   forget(host: Host, actor: Actor): void
   /** Memory that is no part of the world. */
-  scratchOf(actor: Actor): Map<string, unknown>
+  scratchOf(actor: Actor): Map<string | number, unknown>
   addOutput(value: Json): void
   /** The memory of the first process of each machine here that runs that program. */
   overlook(program: string): readonly State[]

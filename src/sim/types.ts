@@ -44,7 +44,7 @@ export interface Event {
   readonly followed: boolean
 }
 
-/** An actor's memory: primitives, frozen data, Tables of frozen data, and plain records of the same. */
+/** An actor's memory: primitives, frozen data, Tables of what is never changed, and plain records of the same. */
 export type State = object
 
 /** An object revision that a decision read: evidence. */
@@ -112,8 +112,8 @@ export interface Context {
   readonly causes: readonly EventId[]
   /** The replicated state of the fabric (links, addresses, rules); read it through `net/`. */
   readonly fabric: State
-  /** Memory that is never checkpointed, hashed or relied upon: caches that can be derived again. */
-  readonly scratch: Map<string, unknown>
+  /** Memory that is never checkpointed, hashed or relied upon: caches that can be derived again. Numbers are those of flows. */
+  readonly scratch: Map<string | number, unknown>
   readonly disk: Disk
   /**
    * The memory of this host's own kernel, which all of its processes share and a crash of the host wipes: interfaces, routes, rules,

@@ -2,16 +2,14 @@ import { drawFrom, openStream, type Stream } from "../../sim/random.ts"
 
 /** Draws numbers from a stream of its own. */
 export class Dice {
-  #stream: Stream
+  readonly #stream: Stream
 
   constructor(seed: number, stream: string) {
     this.#stream = openStream(seed, stream)
   }
 
   below(count: number): number {
-    const { value, stream } = drawFrom(this.#stream, count)
-    this.#stream = stream
-    return value
+    return drawFrom(this.#stream, count)
   }
 
   one<T>(list: readonly T[]): T {
