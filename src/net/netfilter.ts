@@ -1,4 +1,5 @@
 import { networkOf as networkOfCidr, parseCidr, sizeOf } from "../base/cidr.ts"
+import { derived, memoised } from "../base/memo.ts"
 import type { Micros } from "../base/time.ts"
 
 export type Protocol = "tcp" | "udp" | "icmp"
@@ -110,49 +111,69 @@ const rulesMax = 20_000
  * was marked before is given as such; `policy` is what becomes of one on which no rule decides.
  */
 export function walk(chains: Chains, start: string, packet: Packet, around: Around, marked = false, policy: "accept" | "drop" = "accept"): Verdict {
-  const passed: string[] = []
-  let isMarked = marked
-  let asked = 0
-  const place = placeOf(packet)
-  const done = (type: Verdict["type"], to?: Verdict["to"], masquerade = false): Verdict => ({ type, to, marked: isMarked, masquerade, chains: passed })
-  const through = (name: string, depth: number): Verdict | undefined => {
-    const rules = chains[name]
-    if (!rules || depth > depthMax) return undefined
-    passed.push(name)
-    for (const rule of candidates(rules, place)) {
-      if (++asked > rulesMax) return done("drop")
-      if (!matches(rule.match, packet, around, isMarked)) continue
-      if (rule.remember !== undefined) around.remember(rule.remember, packet.source)
-      const { target } = rule
-      if (target.type === "jump") {
-        const verdict = through(target.chain, depth + 1)
-        if (verdict) return verdict
-      } else if (target.type === "mark" || target.type === "unmark") isMarked = target.type === "mark"
-      else if (target.type === "dnat") return done("accept", { address: target.address, port: target.port })
-      else if (target.type === "masquerade") return done("accept", undefined, true)
-      else if (target.type === "return") return undefined
-      else return done(target.type)
-    }
-    return undefined
-  }
-  return through(start, 0) ?? done(policy)
+  const course: Course = { packet, around, source: numberOf(packet.source), destination: numberOf(packet.destination), asked: 0, type: policy, to: undefined, marked, masquerade: false, chains: [] }
+  through(linked(chains).get(start), course, 0)
+  return course
 }
 
-function matches(match: Whole<Match>, packet: Packet, { now, isLocal, chance, remembered }: Around, marked: boolean): boolean {
-  if (match.protocol !== undefined && match.protocol !== packet.protocol) return false
-  if (match.port !== undefined && match.port !== packet.port) return false
-  if (match.destination !== undefined && !lies(packet.destination, match.destination)) return false
-  if (match.source !== undefined && !lies(packet.source, match.source)) return false
-  if (match.notSource !== undefined && lies(packet.source, match.notSource)) return false
-  if (match.destinationLocal && !isLocal(packet.destination)) return false
-  if (match.sourceLocal && !isLocal(packet.source)) return false
-  if (match.marked !== undefined && match.marked !== marked) return false
-  if (match.state !== undefined && match.state !== (packet.established ? "RELATED,ESTABLISHED" : "NEW")) return false
-  if (match.recent) {
-    const at = remembered(match.recent.name, packet.source)
-    if (at === undefined || now - at > match.recent.seconds * 1_000_000) return false
+/** A packet on its way through chains, and the verdict as it stands. */
+type Course = { -readonly [K in keyof Verdict]: Verdict[K] } & {
+  readonly chains: string[]
+  readonly packet: Packet
+  readonly around: Around
+  readonly source: number | undefined
+  readonly destination: number | undefined
+  /** Rules so far. */
+  asked: number
+}
+
+/** Whether a rule of the chain, or of one that it jumps to, has decided. */
+function through(chain: Chain | undefined, course: Course, depth: number): boolean {
+  if (!chain || depth > depthMax) return false
+  course.chains.push(chain.name)
+  const { byAddress, others } = (chain.index ??= indexOf(chain))
+  for (const rule of byAddress.get(course.destination) ?? others) {
+    if (++course.asked > rulesMax) return decide(course, "drop")
+    if (!matches(rule, course)) continue
+    if (rule.remember !== undefined) course.around.remember(rule.remember, course.packet.source)
+    const { target } = rule
+    if (target.type === "return") return false
+    if (target.type === "jump" ? through(rule.next, course, depth + 1) : obey(target, course)) return true
   }
-  return match.probability === undefined || chance(match.probability)
+  return false
+}
+
+/** Does what a target says; whether that decides. */
+function obey(target: Target, course: Course): boolean {
+  if (target.type === "mark" || target.type === "unmark") {
+    course.marked = target.type === "mark"
+    return false
+  }
+  if (target.type === "dnat") course.to = { address: target.address, port: target.port }
+  course.masquerade = target.type === "masquerade"
+  return decide(course, target.type === "drop" || target.type === "reject" ? target.type : "accept")
+}
+
+function decide(course: Course, type: Verdict["type"]): true {
+  course.type = type
+  return true
+}
+
+function matches(rule: LinkedRule, { packet, around, source, destination, marked }: Course): boolean {
+  if (rule.protocol !== undefined && rule.protocol !== packet.protocol) return false
+  if (rule.port !== undefined && rule.port !== packet.port) return false
+  if (rule.destination && !lies(destination, rule.destination)) return false
+  if (rule.source && !lies(source, rule.source)) return false
+  if (rule.notSource && lies(source, rule.notSource)) return false
+  if (rule.destinationLocal && !around.isLocal(packet.destination)) return false
+  if (rule.sourceLocal && !around.isLocal(packet.source)) return false
+  if (rule.marked !== undefined && rule.marked !== marked) return false
+  if (rule.state !== undefined && rule.state !== (packet.established ? "RELATED,ESTABLISHED" : "NEW")) return false
+  if (rule.recent) {
+    const at = around.remembered(rule.recent.name, packet.source)
+    if (at === undefined || around.now - at > rule.recent.seconds * 1_000_000) return false
+  }
+  return rule.probability === undefined || around.chance(rule.probability)
 }
 
 export interface Block {
@@ -161,63 +182,52 @@ export interface Block {
   readonly prefix: number
 }
 
-const blocks = new Map<string, Block | undefined>()
-const blocksMax = 10_000
-
-/** An IPv4 block as numbers; undefined for what is none. Remembered: rules ask for the same few again and again. */
-export function blockOf(cidr: string): Block | undefined {
-  const known = blocks.get(cidr)
-  if (known || blocks.has(cidr)) return known
+/** An IPv4 block as numbers; undefined for what is none. */
+export const blockOf = memoised((cidr): Block | undefined => {
   const parsed = parseCidr(cidr.includes("/") ? cidr : `${cidr}/32`)
-  const block = parsed?.family === 4 ? { from: Number(networkOfCidr(parsed).address), size: Number(sizeOf(parsed)), prefix: parsed.prefix } : undefined
-  if (blocks.size >= blocksMax) blocks.clear()
-  blocks.set(cidr, block)
-  return block
-}
+  return parsed?.family === 4 ? { from: Number(networkOfCidr(parsed).address), size: Number(sizeOf(parsed)), prefix: parsed.prefix } : undefined
+})
 
 /** An IPv4 address as a number; undefined for what is none. */
-export const numberOf = (address: string): number | undefined => (address.includes("/") ? undefined : blockOf(address)?.from)
+export const numberOf = memoised((address) => (address.includes("/") ? undefined : blockOf(address)?.from))
 
-/** Whether an IPv4 address lies in a block. */
-function lies(address: string, cidr: string): boolean {
-  if (address === cidr) return true
-  const block = blockOf(cidr)
-  const number = numberOf(address)
-  return block !== undefined && number !== undefined && number >= block.from && number < block.from + block.size
+const lies = (address: number | undefined, { from, size }: Block): boolean => address !== undefined && address >= from && address < from + size
+
+/** A chain as packets walk it. */
+interface Chain {
+  readonly name: string
+  readonly table: Chains
+  /** For each single destination that a rule names, the rules that could match it, in their order; and those for all others. Made for the first packet. */
+  index: { readonly byAddress: ReadonlyMap<number | undefined, readonly LinkedRule[]>; readonly others: readonly LinkedRule[] } | undefined
 }
 
-type Whole<T> = { readonly [K in keyof T]-?: T[K] | undefined }
+const linked = derived((table: Chains): ReadonlyMap<string, Chain> => new Map(Object.keys(table).map((name) => [name, { name, table, index: undefined }])))
 
-/** A rule with all that one may say, said or not: an engine reads what always looks the same several times as fast. */
-interface WholeRule {
-  readonly match: Whole<Match>
+function indexOf({ name, table }: Chain): NonNullable<Chain["index"]> {
+  const byAddress = new Map<number, LinkedRule[]>()
+  const others: LinkedRule[] = []
+  for (const written of table[name] ?? []) {
+    const rule = link(written, table)
+    if (rule.destination?.size === 1) byAddress.set(rule.destination.from, [...(byAddress.get(rule.destination.from) ?? others), rule])
+    else for (const list of [others, ...byAddress.values()]) list.push(rule)
+  }
+  return { byAddress, others }
+}
+
+type Addressed = "source" | "notSource" | "destination"
+
+/** A rule with its addresses as numbers, and the chain that it jumps to. It has every field, said or not: an engine reads what always looks the same several times as fast. */
+type LinkedRule = { readonly [K in keyof Required<Match>]: (K extends Addressed ? Block : Match[K]) | undefined } & {
   readonly target: Target
   readonly remember: string | undefined
+  readonly next: Chain | undefined
 }
 
-const noMatch: Whole<Match> = { protocol: undefined, source: undefined, notSource: undefined, destination: undefined, port: undefined, destinationLocal: undefined, sourceLocal: undefined, probability: undefined, recent: undefined, marked: undefined, state: undefined }
-
-/** The rules of a chain by what single address and port they are for; a memory of frozen chains, which can be derived again. */
-const indexes = new WeakMap<readonly Rule[], ReadonlyMap<string, readonly WholeRule[]>>()
-const anywhere = ""
-const placeOf = ({ protocol, destination, port }: Pick<Packet, "protocol" | "destination" | "port">): string => `${protocol} ${destination}:${port}`
-
-function candidates(rules: readonly Rule[], place: string): readonly WholeRule[] {
-  let index = indexes.get(rules)
-  if (!index) indexes.set(rules, (index = indexOf(rules)))
-  return index.get(place) ?? index.get(anywhere) ?? []
+function link({ match, target, remember }: Rule, table: Chains): LinkedRule {
+  const { protocol, port, destinationLocal, sourceLocal, probability, recent, marked, state } = match
+  const [source, notSource, destination] = [match.source, match.notSource, match.destination].map((cidr) => (cidr === undefined ? undefined : (blockOf(cidr) ?? noAddress)))
+  const next = target.type === "jump" ? linked(table).get(target.chain) : undefined
+  return { protocol, source, notSource, destination, port, destinationLocal, sourceLocal, probability, recent, marked, state, target, remember, next }
 }
 
-/** Each place gets the rules that could match it, in their order: its own and those that are for no single place. */
-function indexOf(rules: readonly Rule[]): ReadonlyMap<string, readonly WholeRule[]> {
-  const meant = ({ match: { destination, port, protocol } }: Rule): string => (destination?.endsWith("/32") && port !== undefined && protocol ? placeOf({ protocol, destination: destination.slice(0, -3), port }) : anywhere)
-  const places = new Set([anywhere, ...rules.map(meant)])
-  const index = new Map([...places].map((place) => [place, [] as WholeRule[]]))
-  for (const rule of rules) {
-    const whole: WholeRule = { match: { ...noMatch, ...rule.match }, target: rule.target, remember: rule.remember }
-    const place = meant(rule)
-    if (place !== anywhere) index.get(place)?.push(whole)
-    else for (const list of index.values()) list.push(whole)
-  }
-  return index
-}
+const noAddress: Block = { from: 0, size: 0, prefix: 32 }
