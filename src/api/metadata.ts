@@ -15,14 +15,14 @@ const annotationBytesMax = 256 * 1024
 /** The rules of ObjectMeta on create and, with `old`, on update. Upstream: apimachinery's api/validation/objectmeta.go. */
 export function validateMetadata(kind: Pick<Kind, "namespaced" | "nameFormat">, object: ApiObject, old?: ApiObject, path = "metadata"): FieldError[] {
   const { metadata } = object
-  return [
-    ...(old ? changes(metadata, old.metadata, path) : [...names(kind, metadata, path), ...namespaces(kind, metadata, path)]),
-    ...validateLabels(metadata.labels, `${path}.labels`),
-    ...validateAnnotations(metadata.annotations, `${path}.annotations`),
-    ...owners(metadata.ownerReferences ?? [], `${path}.ownerReferences`),
-    ...(old ? [] : finalizers(metadata.finalizers ?? [], `${path}.finalizers`)),
-    ...managedFields(metadata.managedFields ?? [], `${path}.managedFields`),
-  ]
+  const { labels, annotations, ownerReferences } = metadata
+  let errors = old ? changes(metadata, old.metadata, path) : [...names(kind, metadata, path), ...namespaces(kind, metadata, path)]
+  // What it shares with the old one was found good then.
+  if (labels !== old?.metadata.labels) errors = errors.concat(validateLabels(labels, `${path}.labels`))
+  if (annotations !== old?.metadata.annotations) errors = errors.concat(validateAnnotations(annotations, `${path}.annotations`))
+  if (ownerReferences !== old?.metadata.ownerReferences) errors = errors.concat(owners(ownerReferences ?? [], `${path}.ownerReferences`))
+  if (metadata.finalizers && !old) errors = errors.concat(finalizers(metadata.finalizers, `${path}.finalizers`))
+  return metadata.managedFields ? errors.concat(managedFields(metadata.managedFields, `${path}.managedFields`)) : errors
 }
 
 const formats: Readonly<Record<NameFormat, Format>> = {
@@ -113,8 +113,8 @@ const immutableFields = ["name", "namespace", "uid", "creationTimestamp", "delet
 
 function changes(metadata: ObjectMeta, old: ObjectMeta, path: string): FieldError[] {
   const errors: FieldError[] = []
-  const added = (metadata.finalizers ?? []).filter((finalizer) => !old.finalizers?.includes(finalizer)).sort()
-  if (old.deletionTimestamp && added.length) {
+  const added = old.deletionTimestamp ? metadata.finalizers?.filter((finalizer) => !old.finalizers?.includes(finalizer)).sort() : undefined
+  if (added?.length) {
     const listed = `[]string{${added.map(goQuote).join(", ")}}`
     errors.push(forbidden(`${path}.finalizers`, `no new finalizers can be added if the object is being deleted, found new finalizers ${listed}`))
   }

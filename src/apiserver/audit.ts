@@ -40,6 +40,6 @@ export const emptyAudit = (): Audit => ({ total: 0, delivered: 0, entries: new T
 
 /** Adds an entry; the oldest go where more than `max` are kept. */
 export function record(audit: Audit, entry: AuditEntry, max: number): void {
-  audit.entries.set(++audit.total, Object.freeze(entry))
+  audit.entries.set(++audit.total, entry)
   audit.entries.delete(audit.total - max)
 }

@@ -64,7 +64,7 @@ export function decodeObject(exchange: Exchange): ApiObject | Status {
   if (unfit) return unfit
   const { kind: name = kind.kind, apiVersion = kind.apiVersion } = value
   if (typeof name !== "string" || typeof apiVersion !== "string") return badRequest(unreadable("json: cannot unmarshal the object's kind and apiVersion into Go values of type string"))
-  const { version } = parseApiVersion(apiVersion)
+  const { version } = apiVersion === kind.apiVersion ? kind : parseApiVersion(apiVersion)
   const refuse = (because: string): Status => badRequest(`${name} in version "${version}" cannot be handled as a ${kind.kind}: ${because}`)
   if (apiVersion === kind.apiVersion && name === kind.kind) return normalForm(exchange, value, refuse, refuse)
   if (!exchange.server.resources.registry.byKind(apiVersion, name)) return refuse(notRegistered(name, apiVersion))

@@ -111,7 +111,7 @@ export function drawUid(context: Context): string {
 }
 
 function toStore(state: ApiServerState, context: Context, flow: number, request: Parameters<typeof askStore>[3], lease: boolean): "later" {
-  const tag: StoreTag = Object.freeze({ type: "store", flow, lease })
+  const tag: StoreTag = { type: "store", flow, lease }
   askStore(context, state.net, state.etcd, request, tag, patience(state, flow))
   return "later"
 }
@@ -145,7 +145,7 @@ function noteRevision({ origins, parentOf }: ApiServerState, part: number, answe
   const origin = origins.get(flow)
   if (!origin || isError(answer) || !("succeeded" in answer) || !answer.succeeded) return
   if (answer.responses.every(({ type }) => type === "range")) return
-  origins.set(flow, Object.freeze({ ...origin, revisions: Object.freeze([...origin.revisions, answer.header.revision]) }))
+  origins.set(flow, { ...origin, revisions: [...origin.revisions, answer.header.revision] })
 }
 
 /** One lease of the store serves the events of a minute, at most a thousand of them (upstream's lease manager). */

@@ -67,7 +67,7 @@ const validations = ["", "Ignore", "Strict", "Warn"]
 /** Whether a write is a dry run by its query: everything but the write; or why its options cannot be. Deletions say so apart. */
 export function readDryRun({ verb, query }: RequestInfo): boolean | Status {
   const kind = kinds[verb]
-  if (kind === undefined) return false
+  if (kind === undefined || Object.keys(query).length === 0) return false
   const dryRun = query["dryRun"] ?? []
   const validation = first(query, "fieldValidation") ?? ""
   const errors = [

@@ -4,9 +4,13 @@ import { defining } from "../api/kinds/later/custom/defining.ts"
 import type { ApiObject, GroupResource } from "../api/meta.ts"
 import type { RequestInfo } from "../api/path.ts"
 import type { Registry } from "../api/registry.ts"
+import { groupBy } from "../base/group.ts"
+import { derived, memoised } from "../base/memo.ts"
 
 /** A kind as the server serves it: with its place in the store. */
 export interface Resource {
+  /** "apps/v1/deployments": names it in the server's memory. */
+  readonly id: string
   readonly kind: Kind
   readonly name: GroupResource
   /** "/registry/pods/": where its objects lie in the store, in the form of the kind that is stored. */
@@ -28,20 +32,18 @@ export const registryRoot = "/registry/"
 /** Where CustomResourceDefinitions lie. */
 export const definitionsPrefix = `${registryRoot}apiextensions.k8s.io/customresourcedefinitions/`
 
-/** "apps/v1/deployments": names a resource in the server's memory. */
-export const resourceId = ({ kind }: Resource): string => `${kind.group}/${kind.version}/${kind.plural}`
-
 export function resourcesOf(registry: Registry): Resources {
   const byId = new Map<string, Resource>()
   const byPrefix = new Map<string, Resource[]>()
   for (const kind of registry.kinds) {
-    const resource: Resource = Object.freeze({ kind, name: Object.freeze({ group: kind.group, resource: kind.plural }), prefix: prefixOf(storedKind(registry, kind)) })
-    byId.set(resourceId(resource), resource)
+    const resource: Resource = Object.freeze({ id: `${kind.group}/${kind.version}/${kind.plural}`, kind, name: Object.freeze({ group: kind.group, resource: kind.plural }), prefix: prefixOf(storedKind(registry, kind)) })
+    byId.set(resource.id, resource)
     byPrefix.set(resource.prefix, [...(byPrefix.get(resource.prefix) ?? []), resource])
   }
+  const byPlural = groupBy([...byId.values()], ({ kind }) => kind.plural)
   return {
     registry,
-    of: ({ apiGroup, apiVersion, resource }) => byId.get(`${apiGroup}/${apiVersion}/${resource}`),
+    of: ({ apiGroup, apiVersion, resource }) => byPlural.get(resource)?.find(({ kind }) => kind.group === apiGroup && kind.version === apiVersion),
     byId(id) {
       const found = byId.get(id)
       assert(found, "there is no such resource", id)
@@ -82,12 +84,12 @@ export const customPrefix = (group: string, plural: string): string => `${regist
 const prefixOf = ({ group, plural, defined }: Kind): string => (bareGroups.includes(group) && !defined ? `${registryRoot}${plural}/` : customPrefix(group, plural))
 
 /** The prefix of the resource to which a key of the store belongs, or undefined where it is no object's. */
-export function prefixOfKey(key: string): string | undefined {
+export const prefixOfKey = memoised((key): string | undefined => {
   if (!key.startsWith(registryRoot)) return undefined
   const end = key.indexOf("/", registryRoot.length)
   const grouped = key.slice(registryRoot.length, end).includes(".")
   return end < 0 ? undefined : key.slice(0, (grouped ? key.indexOf("/", end + 1) : end) + 1)
-}
+})
 
 /** The key of an object. */
 export const objectKey = ({ kind, prefix }: Resource, namespace: string, name: string): string => (kind.namespaced ? `${prefix}${namespace}/${name}` : prefix + name)
@@ -95,15 +97,7 @@ export const objectKey = ({ kind, prefix }: Resource, namespace: string, name: s
 /** Where the objects of one namespace, or without one all of them, begin. */
 export const collectionKey = ({ kind, prefix }: Resource, namespace: string): string => (kind.namespaced && namespace ? `${prefix}${namespace}/` : prefix)
 
-const served = new WeakMap<Kind, WeakMap<ApiObject, ApiObject>>()
-
 /** A stored object in the form of the resource. Objects that are stored as they are served are shared. */
-export function serve({ kind }: Resource, object: ApiObject): ApiObject {
-  const { view } = kind
-  if (!view) return object
-  let known = served.get(kind)
-  if (!known) served.set(kind, (known = new WeakMap()))
-  let form = known.get(object)
-  if (!form) known.set(object, (form = Object.freeze(view.fromStored(object))))
-  return form
-}
+export const serve = ({ kind: { view } }: Resource, object: ApiObject): ApiObject => (view ? viewer(view)(object) : object)
+
+const viewer = derived((view: NonNullable<Kind["view"]>) => derived((object: ApiObject) => Object.freeze(view.fromStored(object))))

@@ -1,3 +1,4 @@
+import { shareUnchanged } from "../api/draft.ts"
 import type { ApiObject, Status } from "../api/meta.ts"
 import { conflict, invalid, isFailure } from "../api/status.ts"
 import { prepareForUpdate, validateObject } from "../api/strategy.ts"
@@ -128,6 +129,7 @@ export function* changeOf(exchange: Exchange, draft: ApiObject, current: ApiObje
   prepareForUpdate(kind, draft, current, context)
   const unallocated = yield* allocate(exchange, draft, current)
   if (unallocated) return unallocated
+  shareUnchanged(draft, current)
   const errors = validateObject(kind, draft, current, context)
   if (errors.length > 0) return invalid({ group: kind.group, kind: kind.kind }, current.metadata.name, errors)
   const forbidden = yield* admit(server.admission, "validate", attributes)

@@ -33,20 +33,20 @@ export function applyChange(cache: ResourceCache, change: Change, at: Micros): C
   const event = change.type === "put" ? put(cache, change, previous, at) : remove(cache, key, revision, previous, at)
   if (!event) return undefined
   const others = cache.history.get(revision)
-  cache.history.set(revision, Object.freeze(others ? [...others, event] : [event]))
+  cache.history.set(revision, others ? [...others, event] : [event])
   return event
 }
 
 function put(cache: ResourceCache, { kv }: Change, previous: ApiObject | undefined, at: Micros): CacheEvent {
   const object = objectOf(kv)
   cache.objects.set(kv.key, object)
-  return Object.freeze({ type: previous ? "MODIFIED" : "ADDED", at, revision: kv.modRevision, key: kv.key, object, previous })
+  return { type: previous ? "MODIFIED" : "ADDED", at, revision: kv.modRevision, key: kv.key, object, previous }
 }
 
 function remove(cache: ResourceCache, key: string, revision: number, previous: ApiObject | undefined, at: Micros): CacheEvent | undefined {
   if (!previous) return undefined
   cache.objects.delete(key)
-  return Object.freeze({ type: "DELETED", at, revision, key, object: atRevision(previous, String(revision)), previous })
+  return { type: "DELETED", at, revision, key, object: atRevision(previous, String(revision)), previous }
 }
 
 /** Forgets changes that are too old or too many; the floor rises to the last one forgotten, as upstream's does. */

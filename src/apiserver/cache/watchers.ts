@@ -4,11 +4,11 @@ import type { ApiObject } from "../../api/meta.ts"
 import type { LabelSelector } from "../../api/selectors.ts"
 import type { Handle } from "../../net/rpc.ts"
 import type { Form } from "../forms.ts"
-import { resourceId, serve, type Resource } from "../resources.ts"
+import { serve, type Resource } from "../resources.ts"
 
 /** What a watch asks for. */
 export interface WatchPlan {
-  /** {@link resourceId} */
+  /** {@link Resource.id} */
   readonly resource: string
   readonly prefix: string
   readonly namespace: string
@@ -75,11 +75,11 @@ export function removeWatcher(watchers: Watchers, watcher: Watcher): void {
 
 /** The watchers that a change of an object may concern. `previous` is the object before it. */
 export function watchersOf(watchers: Watchers, resource: Resource, object: ApiObject, previous: ApiObject | undefined): readonly number[] {
-  if (watchers.byScope.size === 0) return nobody
-  const id = resourceId(resource)
+  const { id } = resource
   const { byScope } = watchers
   const { name, namespace = "" } = object.metadata
   let found = byScope.get(id) ?? nobody
+  if (!hasNarrowScopes(watchers, id)) return found
   const add = (scope: string): void => {
     const more = byScope.get(scope)
     if (more) found = found.length === 0 ? more : [...found, ...more]
@@ -96,6 +96,11 @@ export function watchersOf(watchers: Watchers, resource: Resource, object: ApiOb
   const before = previous && fieldValue(resource.kind, serve(resource, previous), field)
   if (before !== undefined && before !== value) add(`${id}>${before}`)
   return found
+}
+
+/** Whether anybody watches less than all of a resource: the signs with which such scopes go on come before "A". */
+function hasNarrowScopes({ byScope }: Watchers, id: string): boolean {
+  return (byScope.atOrBelow(`${id}A`)?.[0] ?? id) > id
 }
 
 const nobody: readonly number[] = Object.freeze([])

@@ -5,7 +5,7 @@ import { applyStrategic } from "../../api/patch/strategic-apply.ts"
 import { invalid as invalidField } from "../../api/field-error.ts"
 import { goText } from "../../api/go-values.ts"
 import type { Kind } from "../../api/kind.ts"
-import type { ApiObject, Status } from "../../api/meta.ts"
+import { fieldsOf, type ApiObject, type Status } from "../../api/meta.ts"
 import { definitionOf, patchSchemaOf } from "../../api/schema/definition.ts"
 import { badRequest, failure, invalid, isFailure, notFound, routeUnsupported, unsupportedMediaType } from "../../api/status.ts"
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
@@ -63,8 +63,13 @@ export function patchedDraft(exchange: Exchange, type: string, current: ApiObjec
   const patched = patchedObject(exchange, type, current)
   if (isFailure(patched)) return patched
   const unfitting = (why: string): Status => (type === strategicPatch ? unfitText(goText(exchange.body.value), unrestored(why)) : unfit(patched, why))
-  const decoded = normalForm(exchange, patched, unfitting, (why) => unfit(exchange.body.value, why))
+  const decoded = normalForm(exchange, withoutKeptSpec(exchange, patched, current), unfitting, (why) => unfit(exchange.body.value, why))
   return isFailure(decoded) ? decoded : draftFrom(exchange, decoded)
+}
+
+/** A write of a status keeps the old spec anyway. That of a Pod or a workload is most of the object, and no default of its status depends on it: it is not read again. */
+function withoutKeptSpec({ resource, info }: Exchange, patched: JsonObject, current: ApiObject): JsonObject {
+  return info.subresource === "status" && resource.kind.podSpec !== "" && patched["spec"] === fieldsOf(current)["spec"] ? { ...patched, spec: {} } : patched
 }
 
 /** What a patch has made is no object of the kind. */

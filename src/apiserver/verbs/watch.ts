@@ -5,7 +5,7 @@ import { cachedList, cacheRevision, untilFresh, type Asking } from "../asks.ts"
 import { initialEventsEnd } from "../cache/bookmarks.ts"
 import { selects, wrapListed } from "../cache/dispatch.ts"
 import { placeOf, type Answer, type Exchange } from "../exchange.ts"
-import { resourceId, serve } from "../resources.ts"
+import { serve } from "../resources.ts"
 import { searchedKey, storeRevision } from "./list.ts"
 import { listOptions, type ListOptions } from "./list-options.ts"
 
@@ -29,7 +29,7 @@ export function* watch(exchange: Exchange): Asking<Answer | Status> {
   // A watch from a revision that does not come is admitted, and told so in its stream.
   if (isFailure(opened) && opened.reason !== "Timeout") return opened
   const { from, events } = isFailure(opened) ? { from: 0, events: [{ type: "ERROR", object: opened } as unknown as WatchEvent] } : opened
-  const plan = { resource: resourceId(resource), prefix: resource.prefix, namespace, labels, fields, bookmarks, from, timeoutMicros, form: exchange.form ?? null }
+  const plan = { resource: resource.id, prefix: resource.prefix, namespace, labels, fields, bookmarks, from, timeoutMicros, form: exchange.form ?? null }
   yield { type: "watch", plan, initial: events }
   return { type: "watching" }
 }
