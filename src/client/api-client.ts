@@ -151,13 +151,13 @@ function reserve(client: ApiClient, { name, qps, burst }: Asker, now: Micros): M
   if (!client.limited || qps === Infinity) return 0 as Micros
   const [tokens, at] = client.budgets.get(name) ?? [burst, now]
   const left = Math.min(burst, tokens + ((now - at) * qps) / 1_000_000) - 1
-  client.budgets.set(name, Object.freeze([left, now] as const))
+  client.budgets.set(name, [left, now] as const)
   return (left >= 0 ? 0 : Math.ceil((-left * 1_000_000) / qps)) as Micros
 }
 
 function wait(context: Context, client: ApiClient, errand: Errand, delay: Micros): void {
   const number = client.nextWaiting++
-  client.waiting.set(number, Object.freeze({ errand: Object.freeze(errand), cause: context.cause }))
+  client.waiting.set(number, { errand: errand, cause: context.cause })
   const timer: ClientTimer = { type: "client/send", waiting: number }
   context.timer(`client/${number}`, (context.now + Math.max(1, delay)) as Micros, timer)
 }
@@ -174,5 +174,5 @@ function sendWaiting(context: Context, net: Sockets, client: ApiClient, number: 
 function send(context: Context, net: Sockets, client: ApiClient, errand: Errand): void {
   if (client.connection === "") client.connection = dialNext(context, net, client)
   const begin = errand.streaming ? stream : call
-  begin(context, net, client.connection, errand.request, Object.freeze(errand), errand.timeout)
+  begin(context, net, client.connection, errand.request, errand, errand.timeout)
 }

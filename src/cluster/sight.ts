@@ -30,7 +30,7 @@ export function sightFrom(seat: Seat): Sight {
 const storeSight = ({ store, term, leader, group }: MemberState, healthy: number): StoreSight => ({
   revision: store.revision,
   placeOf,
-  hasNews: (after, places) => store.compacted > after || store.log.values(after + 1).some((changes) => changes.some(({ kv }) => places.some((place) => kv.key.startsWith(place)))),
+  hasNews: (after, places) => places.length > 0 && (store.compacted > after || store.log.values(after + 1).some((changes) => changes.some(({ kv }) => places.some((place) => kv.key.startsWith(place))))),
   term,
   leader,
   members: group.size,

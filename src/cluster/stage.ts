@@ -54,6 +54,11 @@ export class Stage {
     return state && viewPlay(state, this.now)
   }
 
+  /** Whether a play has come to its end. */
+  get isOver(): boolean {
+    return this.#director?.performance?.endedAt !== undefined
+  }
+
   /** Leads to any moment so far, in the page too. */
   get recording(): Recording {
     return { version: 1, engine: engineId, seed: this.#topology.seed, epochMicros, topology: this.#topology as unknown as JsonObject, inputs: this.#world.inputs }

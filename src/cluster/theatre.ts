@@ -30,7 +30,7 @@ export class Theatre {
   play(script: JsonObject, seed: number): Performed {
     const stage = this.#booted.fork()
     stage.tell({ type: "play/start", script, seed })
-    stage.runUntil(() => stage.play?.endedAt !== undefined, longest, look)
+    stage.runUntil(() => stage.isOver, longest, look)
     const { play, recording } = stage
     if (!play) throw new Error("the director has not begun the play")
     return { play, recording }

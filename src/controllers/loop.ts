@@ -107,7 +107,7 @@ export function onAnswer(shop: Workshop, context: Context, controller: Controlle
   const held = working.held.get(key)
   if (!held) return
   const after = afterAnswer(shop, context, controller, held, write, heard)
-  working.held.set(key, deepFreeze(after))
+  working.held.set(key, after)
   const { done, refused, keep } = write
   if (after.moot) working.memory.set(closedKey(key), true)
   const kept = write.method === "GET" ? replyOf(heard) : heard.type === "answer" && heard.response.status < 300 ? heard.response.body : undefined
@@ -141,7 +141,7 @@ function goOn(shop: Workshop, context: Context, controller: Controller, working:
     if (!failed) for (const told of held.events) tell(shop, context, working, told)
     return release(context, controller, working, key)
   }
-  working.held.set(key, deepFreeze({ ...held, unanswered: next.length, batch: doubles ? batch * 2 : batch, unsent: isLast ? [] : unsent.slice(batch), ...(isLast ? { stages: stages.slice(1), otherwise: undefined } : {}) }))
+  working.held.set(key, { ...held, unanswered: next.length, batch: doubles ? batch * 2 : batch, unsent: isLast ? [] : unsent.slice(batch), ...(isLast ? { stages: stages.slice(1), otherwise: undefined } : {}) })
   send(shop, context, controller, working, key, next)
 }
 
@@ -230,13 +230,13 @@ function carryOut(shop: Workshop, context: Context, controller: Controller, work
   const { writes, afterwards, stages = [], otherwise, events = [] } = plan
   const first = plan.slowStart || plan.inTurn ? 1 : writes.length
   const now = writes.slice(0, first)
-  working.held.set(key, deepFreeze({ unanswered: now.length, batch: plan.inTurn ? 1 : 2, doubles: !plan.inTurn, unsent: writes.slice(first), stages: afterwards ? [[afterwards], ...stages] : stages, otherwise, failed: false, failure: nothing, error: "", moot: false, until: undefined, events, unseen: [] }))
+  working.held.set(key, { unanswered: now.length, batch: plan.inTurn ? 1 : 2, doubles: !plan.inTurn, unsent: writes.slice(first), stages: afterwards ? [[afterwards], ...stages] : stages, otherwise, failed: false, failure: nothing, error: "", moot: false, until: undefined, events, unseen: [] })
   send(shop, context, controller, working, key, now)
 }
 
 function send(shop: Workshop, context: Context, controller: Controller, working: Working, key: string, writes: readonly Write[]): void {
   for (const write of writes) {
-    const tag: LoopTag = deepFreeze({ controller: controller.name, key, write })
+    const tag: LoopTag = { controller: controller.name, key, write }
     const { method, path, body, merges } = write
     const contentType = method === "PATCH" ? { contentType: `application/${merges ? "merge" : "strategic-merge"}-patch+json` } : {}
     ask(context, shop.net, shop.client, working.asker, { method, path, ...(body === undefined ? {} : { body }), ...contentType }, tag)
@@ -280,7 +280,7 @@ function letGo(shop: Workshop, context: Context, controller: Controller, working
   for (const [key, held] of working.held.clone().entries()) {
     const unseen = held.unseen.filter((wanted) => !hasSeen(shop.informers[wanted.source], wanted))
     if (unseen.length === held.unseen.length) continue
-    working.held.set(key, deepFreeze({ ...held, unseen }))
+    working.held.set(key, { ...held, unseen })
     release(context, controller, working, key)
   }
 }

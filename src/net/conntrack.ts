@@ -7,7 +7,7 @@ const trackedMax = 1_000
 
 /** Remembers a flow. Of many the oldest are forgotten, connections that are open last: as Linux spares what is "assured". */
 export function track(tracked: Table<number, Tracked>, flow: number, entry: Tracked): void {
-  tracked.set(flow, Object.freeze(entry))
+  tracked.set(flow, entry)
   if (tracked.size <= 2 * trackedMax) return
   const byAge = [...tracked.entries()].toSorted(([, a], [, b]) => Number(a.state === "open") - Number(b.state === "open") || a.since - b.since)
   for (const [old] of byAge.slice(0, -trackedMax)) tracked.delete(old)
@@ -17,7 +17,7 @@ export function track(tracked: Table<number, Tracked>, flow: number, entry: Trac
 export function noteFlow(context: Context, flow: number, state: FlowState): void {
   const { tracked } = networkOf(context)
   const entry = tracked.get(flow)
-  if (entry && entry.state !== state) tracked.set(flow, Object.freeze({ ...entry, state, since: context.now }))
+  if (entry && entry.state !== state) tracked.set(flow, { ...entry, state, since: context.now })
 }
 
 /** For how many seconds Linux remembers a flow in a state (nf_conntrack_*_timeout). */

@@ -100,7 +100,7 @@ const deadlineOf = (call: number): string => `deadline/${call}`
 
 function begin(context: Context, net: Sockets, id: string, payload: unknown, { tag, streaming, timeout }: { tag: unknown; streaming: boolean; timeout: Micros }): Handle {
   const number = net.nextStream++
-  net.calls.set(number, Object.freeze({ connection: id, stream: number, tag, streaming }))
+  net.calls.set(number, { connection: id, stream: number, tag, streaming })
   context.timer(deadlineOf(number), (context.now + timeout) as Micros, netTimer("net/deadline", id, number))
   transmit(context, net, id, { type: "request", stream: number, payload })
   return Object.freeze({ connection: id, stream: number })

@@ -39,7 +39,7 @@ export interface Packet extends Body {
   readonly frame: Frame
 }
 
-/** One end of a connection: in order, exactly once, or broken. Frozen; replaced in the table. */
+/** One end of a connection: in order, exactly once, or broken. Replaced in the table. */
 export interface Connection {
   readonly id: string
   readonly role: "client" | "server"
@@ -161,7 +161,7 @@ function knock(context: Context, net: Sockets, id: string): void {
 }
 
 export function put(net: Sockets, connection: Connection): void {
-  net.connections.set(connection.id, Object.freeze(connection))
+  net.connections.set(connection.id, connection)
 }
 
 /** Sends a frame, or holds it back behind what a partition blocks. */

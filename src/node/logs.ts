@@ -1,4 +1,3 @@
-import { deepFreeze } from "../base/freeze.ts"
 import type { Micros } from "../base/time.ts"
 import type { Disk } from "../sim/types.ts"
 import { logKey } from "./files/places.ts"
@@ -51,8 +50,15 @@ export function appendLog(disk: Disk, container: string, text: string, at: Micro
   const beating = goesOn(last, text, at)
   const begins = !beating && (last.length === 0 || last.length >= chunkMax)
   // Frozen where it is made: nobody need look through all that was said before.
-  const newest = beating ?? Object.freeze([...(begins ? [] : last), Object.freeze({ at, text, count: 1, every: 0 })])
-  disk.write(key, deepFreeze(bounded({ chars: chars + text.length, chunks: begins ? [...chunks, newest] : chunks.with(-1, newest) })))
+  const newest = beating ?? frozenWith(begins ? [] : last, begins ? 0 : last.length, Object.freeze({ at, text, count: 1, every: 0 }))
+  disk.write(key, bounded({ chars: chars + text.length, chunks: frozenWith(chunks, chunks.length - (begins ? 0 : 1), newest) }))
+}
+
+/** As `list.with`, also for the place behind its end. (That one takes many times as long on a frozen list.) */
+function frozenWith<T>(list: readonly T[], place: number, item: T): readonly T[] {
+  const copy = [...list]
+  copy[place] = item
+  return Object.freeze(copy)
 }
 
 /** The chunk with one more of what was said before, where that comes at its beat. */
@@ -60,7 +66,7 @@ function goesOn(chunk: readonly Said[], text: string, at: Micros): readonly Said
   for (let i = chunk.length - 1; i >= Math.max(0, chunk.length - beatsMax); i--) {
     const said = chunk[i] as Said
     const every = said.count === 1 ? at - said.at : said.every
-    if (every > 0 && said.at + every * said.count === at && said.text === text) return Object.freeze(chunk.with(i, Object.freeze({ ...said, every, count: said.count + 1 })))
+    if (every > 0 && said.at + every * said.count === at && said.text === text) return frozenWith(chunk, i, Object.freeze({ at: said.at, text: said.text, count: said.count + 1, every }))
   }
   return undefined
 }

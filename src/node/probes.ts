@@ -84,9 +84,8 @@ function arm(context: Context, key: string, at: Micros, result?: ProbeWorker["re
 }
 
 function put({ pods }: KubeletState, key: string, worker: ProbeWorker): ProbeWorker {
-  const frozen = Object.freeze(worker)
-  pods.probes.workers.set(key, frozen)
-  return frozen
+  pods.probes.workers.set(key, worker)
+  return worker
 }
 
 interface Asking {
@@ -142,8 +141,10 @@ function expect(context: Context, key: string, probe: Probe): void {
 /** Whether the initial delay is not over. */
 const isEarly = ({ disk, now }: Context, { initialDelaySeconds = 0 }: Probe, { uid, container }: ProbeWorker): boolean => now - (latest(podIn(disk, uid), container)?.startedAt ?? now) < seconds(initialDelaySeconds)
 
+const tagOf = (key: string, attempt: number): string => `probe/${attempt}/${key}`
+
 function send(state: KubeletState, context: Context, key: string, { uid, id, attempt }: ProbeWorker, probe: Probe, target: Exclude<ProbeTarget, { type: "invalid" }>): void {
-  const tag = `probe/${attempt}/${key}`
+  const tag = tagOf(key, attempt)
   if (target.type === "exec") return tellRuntime(context, { type: "cri/Exec", uid, id, words: { type: "container/exec", argv: target.argv, timeoutMicros: timeoutOf(probe) } }, tag)
   const local = { binding: portBinding(target.address, target.port), from: context.self, tag }
   askLocally(context, target.type === "get" ? ({ type: "container/get", path: target.path, agent: "kube-probe/1.36", client: state.config.address, ...local } as LocalAsk) : { type: `container/${target.type}`, ...local })
@@ -152,10 +153,9 @@ function send(state: KubeletState, context: Context, key: string, { uid, id, att
 
 /** The process has answered. */
 export function hearProbe(state: KubeletState, context: Context, { tag, result, steady }: Outcome): Finding | undefined {
-  const [, attempt, ...rest] = tag.split("/")
-  const key = rest.join("/")
+  const key = tag.slice(tag.indexOf("/", "probe/".length) + 1)
   const asking = askingOf(state, context, key)
-  if (!asking || String(asking.worker.attempt) !== attempt) return undefined
+  if (!asking || tag !== tagOf(key, asking.worker.attempt)) return undefined
   const { probe, target } = asking
   const worker = put(state, key, { ...asking.worker, asking: false })
   context.cancel(`late/${key}`)

@@ -126,6 +126,7 @@ function statusPatch({ pods }: KubeletState, worker: Worker): JsonObject | undef
   const served = said.written ?? pod.status
   const mayRun = worker.stage === "sync" || worker.stage === "ending"
   const merged = { ...others(served), ...withForeignConditions(writtenStatus(said.status, served, mayRun), served) }
+  if (equalJson(served as unknown as Json, merged as unknown as Json)) return undefined
   const patch = diffStrategic({ status: served }, { status: merged }, patchSchemaOf(definitionOf(podKind.schema)))
   return Object.keys(patch).length === 0 ? undefined : (patch as JsonObject)
 }

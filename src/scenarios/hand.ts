@@ -50,6 +50,7 @@ interface Answer {
   readonly memory: number
   /** Where it looked in the store. */
   readonly places: readonly string[]
+  readonly isTimed: boolean
   readonly holds: boolean | undefined
 }
 
@@ -58,15 +59,15 @@ const timed: readonly string[] = ["elapsed", "since", "lease", "events"]
 
 /** Whether a condition holds; undefined where it has no value. It is looked at again only when what it sees may have changed. */
 export function holds({ context, performance, play, scene, sight }: Hand, condition: Condition): boolean | undefined {
-  const answers = (context.scratch.get("answers") ?? new Map()) as Map<Condition, Answer>
-  context.scratch.set("answers", answers)
+  let answers = context.scratch.get("answers") as Map<Condition, Answer> | undefined
+  if (!answers) context.scratch.set("answers", (answers = new Map()))
   const before = answers.get(condition)
   if (before && !isNews(condition, before, performance, sight)) return before.holds
   const places: string[] = []
   const watched = { ...scene, sight: { ...sight, store: sight.store && noting(sight.store, places) } }
   const result = condition.run(watched, valueIn(scene), play.fuel)
   const answer = "value" in result ? result.value === true : undefined
-  answers.set(condition, { revision: sight.store?.revision ?? 0, traffic: performance.traffic, memory: performance.memory, places, holds: answer })
+  answers.set(condition, { revision: sight.store?.revision ?? 0, traffic: performance.traffic, memory: performance.memory, places, isTimed: before?.isTimed ?? timed.some((name) => condition.uses.has(name)), holds: answer })
   return answer
 }
 
@@ -84,7 +85,7 @@ const noting = (store: StoreSight, places: string[]): StoreSight => ({
 })
 
 function isNews({ uses }: Condition, before: Answer, { memory, traffic }: Performance, { store }: Sight): boolean {
-  if (before.memory !== memory || timed.some((name) => uses.has(name))) return true
+  if (before.memory !== memory || before.isTimed) return true
   if (before.traffic !== traffic && uses.has("traffic")) return true
   const revision = store?.revision ?? 0
   if (before.revision === revision) return false

@@ -5,10 +5,10 @@ import type { Micros } from "../base/time.ts"
 import { percentile } from "../traffic/buckets.ts"
 import type { HostId } from "../sim/types.ts"
 import type { Scene, TrafficSight } from "./conditions/scene.ts"
-import type { Sight } from "./conditions/sight.ts"
+import type { Counted, Sight } from "./conditions/sight.ts"
 import type { GoalState } from "./goals.ts"
 
-/** What a flow of users has done since it began. Frozen. */
+/** What a flow of users has done since it began. */
 interface FlowCount {
   readonly sent: number
   readonly answered: number
@@ -106,9 +106,13 @@ export function sceneOf(performance: Performance, sight: Sight): Scene {
 
 /** What users have counted by now: the same record as before where nothing has happened since. */
 export function countsNow(before: Performance["traffic"], flows: Sight["traffic"] = {}): Performance["traffic"] {
-  const news = Object.entries(flows).filter(([id, { sent, answered, failed }]) => before[id]?.sent !== sent || before[id].answered !== answered || before[id].failed !== failed)
-  if (news.length === 0) return before
-  return Object.freeze({ ...before, ...Object.fromEntries(news.map(([id, { sent, answered, failed, latencies }]) => [id, Object.freeze({ sent, answered, failed, latency: Object.freeze({ ...latencies }) })])) })
+  let counts = before
+  for (const id of Object.keys(flows)) {
+    const { sent, answered, failed, latencies } = flows[id] as Counted
+    const known = counts[id]
+    if (known?.sent !== sent || known.answered !== answered || known.failed !== failed) counts = Object.freeze({ ...counts, [id]: { sent, answered, failed, latency: { ...latencies } } })
+  }
+  return counts
 }
 
 function sinceThen(count: FlowCount, before: FlowCount = nothingYet): TrafficSight {

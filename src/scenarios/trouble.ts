@@ -76,13 +76,16 @@ export function recover(at: Hand, name: string): void {
 
 /** Strikes what has started since, of all faults that last; whether there are such. */
 export function persist(at: Hand): boolean {
-  const lasting = at.play.cues.flatMap(({ name, act: wanted }) => {
+  let lasts = false
+  for (const { name, act: wanted } of at.play.cues) {
+    if (wanted.type !== "fault") continue
+    const fault = faults[wanted.kind]
     const state = at.performance.cues.get(name)
-    const fault = wanted.type === "fault" ? faults[wanted.kind] : undefined
-    return wanted.type === "fault" && fault?.hits === "pods" && state && state.hosts.length > 0 && state.recoveredAt === undefined ? [{ name, wanted, fault }] : []
-  })
-  for (const { name, wanted, fault } of lasting) strike(at, name, wanted, fault)
-  return lasting.length > 0
+    if (fault.hits !== "pods" || !state || state.hosts.length === 0 || state.recoveredAt !== undefined) continue
+    strike(at, name, wanted, fault)
+    lasts = true
+  }
+  return lasts
 }
 
 /** So many struck processes are known of a fault. */

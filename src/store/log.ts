@@ -1,4 +1,3 @@
-import { deepFreeze } from "../base/freeze.ts"
 import { plus, seconds } from "../base/time.ts"
 import type { Handle } from "../net/rpc.ts"
 import { nothing, type Body, type Context } from "../sim/types.ts"
@@ -42,13 +41,13 @@ export function propose(state: MemberState, context: Context, proposal: Proposal
 
 /** Writes a new entry, as leader. */
 export function append(state: MemberState, context: Context, proposal: Proposal | null, client: Handle | undefined): void {
-  take(state, context, deepFreeze({ index: state.last + 1, term: state.term, proposal }), client)
+  take(state, context, { index: state.last + 1, term: state.term, proposal }, client)
 }
 
 /** Puts an entry at the end of the log. */
 export function take(state: MemberState, context: Context, entry: Entry, client?: Handle): void {
   state.last = entry.index
-  state.pending.set(entry.index, Object.freeze({ entry, client, since: context.now, cause: context.cause }))
+  state.pending.set(entry.index, { entry, client, since: context.now, cause: context.cause })
 }
 
 /** Takes back the entries from `index` on: a leader has others. None of them was settled; who proposed one learns that nothing is known of it. */

@@ -54,7 +54,8 @@ export interface TransactionResult {
 export type TransactionError = RangeError | typeof leaseNotFoundError
 
 /** Whether a transaction can change the store. One that cannot needs no proposal. */
-export const isReadOnly = (request: TransactionRequest): boolean => [...request.success, ...request.failure].every(({ type }) => type === "range")
+export const isReadOnly = ({ success, failure }: TransactionRequest): boolean => success.every(isRead) && failure.every(isRead)
+const isRead = ({ type }: Operation): boolean => type === "range"
 
 /**
  * Does a transaction that {@link whyInvalid} found well formed. Fails, changing nothing, where the branch that is taken reads a

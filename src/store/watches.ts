@@ -1,4 +1,3 @@
-import { deepFreeze } from "../base/freeze.ts"
 import { type Micros, minutes, plus, seconds } from "../base/time.ts"
 import { end, type Handle, push, respond } from "../net/rpc.ts"
 import type { Body, Context, EventId } from "../sim/types.ts"
@@ -105,7 +104,7 @@ export function onProgressTimer(state: MemberState, context: Context, id: number
 function tell(state: MemberState, context: Context, watch: Watch, changes: readonly Change[]): void {
   const events = watch.prevKv ? changes : changes.map((change) => ({ ...change, previous: null }))
   const message: WatchMessage = { header: headerOf(state), events }
-  push(context, state.net, watch.stream, deepFreeze([message]))
+  push(context, state.net, watch.stream, [message])
   if (watch.quiet && changes.length > 0) state.watches.set(watch.id, Object.freeze({ ...watch, quiet: false }))
 }
 

@@ -1,4 +1,3 @@
-import { deepFreeze } from "../base/freeze.ts"
 import type { Table } from "../base/table.ts"
 import type { Micros } from "../base/time.ts"
 
@@ -50,12 +49,17 @@ export function addTo(counts: Record<string, number>, key: string, by = 1): void
   counts[key] = (counts[key] ?? 0) + by
 }
 
+/** Apart from {@link addTo}: an engine keeps what is named by a number in another way, and is slow where it meets both. */
+export function addToSlot(counts: Record<number, number>, slot: number, by = 1): void {
+  counts[slot] = (counts[slot] ?? 0) + by
+}
+
 export function addEndpoint(counts: Record<string, number>, key: string, by = 1): void {
   addTo(counts, key in counts || Object.keys(counts).length < endpointsMax ? key : otherEndpoints, by)
 }
 
 /** A span that is over: nobody counts in it any more. */
-export const closed = (counts: Counting): Bucket => deepFreeze({ ...counts, span: tick })
+export const closed = (counts: Counting): Bucket => ({ ...counts, span: tick })
 
 /** Microseconds in slots of which each is a quarter of an octave: at most 25 % wide. Whole numbers only. */
 export function latencySlot(micros: Micros): number {
@@ -89,10 +93,13 @@ function merged(at: Micros, span: Micros, buckets: readonly Bucket[]): Bucket {
   const all = counting(at)
   for (const bucket of buckets) {
     all.sent += bucket.sent
-    for (const part of ["ok", "errors", "latency"] as const) for (const key in bucket[part]) addTo(all[part], key, (bucket[part] as Counts)[key])
-    for (const part of ["endpoints", "failing"] as const) for (const key in bucket[part]) addEndpoint(all[part], key, bucket[part][key])
+    for (const key in bucket.ok) addTo(all.ok, key, bucket.ok[key])
+    for (const key in bucket.errors) addTo(all.errors, key, bucket.errors[key])
+    for (const slot of Object.keys(bucket.latency).map(Number)) addToSlot(all.latency, slot, bucket.latency[slot])
+    for (const key in bucket.endpoints) addEndpoint(all.endpoints, key, bucket.endpoints[key])
+    for (const key in bucket.failing) addEndpoint(all.failing, key, bucket.failing[key])
   }
-  return deepFreeze({ ...all, span })
+  return { ...all, span }
 }
 
 /** A flow's past, by the time at which a span begins; fine near the present and coarse far back. */

@@ -9,7 +9,7 @@ import { fabricOf } from "../net/places.ts"
 import type { Way } from "../net/ways.ts"
 import type { Body, Context, Program } from "../sim/types.ts"
 import { beginTraffic } from "./beginning.ts"
-import { addEndpoint, addTo, closed, counting, keep, latencySlot, tickOf, type Counting, type Failure, type History } from "./buckets.ts"
+import { addEndpoint, addTo, addToSlot, closed, counting, keep, latencySlot, tickOf, type Counting, type Failure, type History } from "./buckets.ts"
 import { clusterDns } from "../net/resolver.ts"
 import { isTrafficInput, readTarget, refusalOf, runningAfter, type FlowSpec, type Target, type TrafficInput } from "./flows.ts"
 import type { FlowState, Open, TrafficState } from "./memory.ts"
@@ -138,26 +138,26 @@ function attempt(state: TrafficState, context: Context, flow: FlowState, number:
   if (idle) {
     const [key, connection] = idle
     flow.idle.delete(key)
-    flow.open.set(number, Object.freeze({ at, traced, steps: noSteps, name: undefined, endpoint: placeOf(connection.to), reused: true }))
+    flow.open.set(number, { at, traced, steps: noSteps, name: undefined, endpoint: placeOf(connection.to), reused: true })
     return exchangeAlong(context, connection, askOf(state, flow, number), traced)
   }
   const whither = addressOf(state, context, flow)
   if (whither === "asked") {
     flow.waiting.set(number, true)
-    flow.open.set(number, Object.freeze({ at, traced, steps: noSteps, name: unanswered(flow.target), endpoint: "", reused: false }))
+    flow.open.set(number, { at, traced, steps: noSteps, name: unanswered(flow.target), endpoint: "", reused: false })
   } else if (whither.address === undefined) {
-    flow.open.set(number, Object.freeze({ at, traced, steps: noSteps, name: whither.name, endpoint: "", reused: false }))
+    flow.open.set(number, { at, traced, steps: noSteps, name: whither.name, endpoint: "", reused: false })
     fail(flow, context, number, "dns")
   } else {
     const { target } = flow
     const way = exchange(context, state.address, { protocol: "tcp", address: whither.address, port: target.port }, askOf(state, flow, number), traced)
-    flow.open.set(number, Object.freeze({ at, traced, steps: traced ? stepsOf(context, way, { protocol: "tcp", address: whither.address, port: target.port }) : noSteps, name: whither.name, endpoint: endpointOf(way), reused: false }))
+    flow.open.set(number, { at, traced, steps: traced ? stepsOf(context, way, { protocol: "tcp", address: whither.address, port: target.port }) : noSteps, name: whither.name, endpoint: endpointOf(way), reused: false })
   }
 }
 
 const noSteps: readonly Step[] = Object.freeze([])
 
-const stepsOf = ({ host, now }: Context, way: Way, to: Passed["to"]): readonly Step[] => Object.freeze([Object.freeze({ host, at: now, to: way.type === "to" ? way.to : to, chains: Object.freeze([...way.chains]) })])
+const stepsOf = ({ host, now }: Context, way: Way, to: Passed["to"]): readonly Step[] => [{ host, at: now, to: way.type === "to" ? way.to : to, chains: way.chains }]
 
 const endpointOf = (way: Way): string => (way.type === "to" ? placeOf(way.to) : "")
 const placeOf = ({ address, port }: Passed["to"]): string => `${address}:${port}`
@@ -200,7 +200,7 @@ function again(state: TrafficState, context: Context, body: OpenAgain): void {
   const found = openOf(state, body.ask.tag)
   if (!found) return
   const endpoint = endpointOf(openAgain(context, body))
-  found.flow.open.set(found.number, Object.freeze({ ...found.open, endpoint }))
+  found.flow.open.set(found.number, { ...found.open, endpoint })
 }
 
 function answered(state: TrafficState, context: Context, { tag, result, passed }: Answer): void {
@@ -216,9 +216,9 @@ function answered(state: TrafficState, context: Context, { tag, result, passed }
   flow.open.delete(number)
   flow.answered++
   addTo(counts.ok, `${Math.floor(status / 100)}xx`)
-  const slot = String(latencySlot((context.now - open.at) as Micros))
-  addTo(counts.latency as Record<string, number>, slot)
-  addTo(flow.latencies, slot)
+  const slot = latencySlot((context.now - open.at) as Micros)
+  addToSlot(counts.latency, slot)
+  addToSlot(flow.latencies, slot)
   addEndpoint(counts.endpoints, passed ? placeOf(passed.to) : open.endpoint)
   if (open.traced) keepTrace(flow.traces, traceOf(flow, context, number, open, String(status), passed))
 }
@@ -249,7 +249,7 @@ function fail(flow: FlowState, context: Context, number: number, kind: Failure, 
 }
 
 const traceOf = (flow: FlowState, context: Context, number: number, open: Open, outcome: string, passed: Passed | undefined): Trace =>
-  Object.freeze({ number, at: open.at, micros: (context.now - open.at) as Micros, target: flow.spec.target, outcome, endpoint: passed ? placeOf(passed.to) : open.endpoint, reused: open.reused, name: open.name, steps: passed?.steps ?? open.steps, server: passed?.server?.actor })
+  ({ number, at: open.at, micros: (context.now - open.at) as Micros, target: flow.spec.target, outcome, endpoint: passed ? placeOf(passed.to) : open.endpoint, reused: open.reused, name: open.name, steps: passed?.steps ?? open.steps, server: passed?.server?.actor })
 
 /** Ends what has waited too long: within a flow the oldest is the first. */
 function late(state: TrafficState, context: Context): void {

@@ -7,7 +7,7 @@ import type { FlowSpec, Running, Target } from "./flows.ts"
 import type { Names } from "./names.ts"
 import type { Trace } from "./traces.ts"
 
-/** A request that has no answer yet. Frozen. */
+/** A request that has no answer yet. */
 export interface Open {
   readonly at: Micros
   /** Address and port, as far as this side knows whom its rules chose; "" while its name is being asked for. */

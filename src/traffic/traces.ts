@@ -3,7 +3,7 @@ import type { Micros } from "../base/time.ts"
 import type { Step } from "../net/passage.ts"
 import type { ActorId } from "../sim/types.ts"
 
-/** The way of one request. Frozen. */
+/** The way of one request. */
 export interface Trace {
   readonly number: number
   readonly at: Micros

@@ -16,7 +16,7 @@ const isPortAsk = (ask: ProcessAsk): ask is ProcessAsk & PortAsk => "binding" in
 
 /** Takes what is asked at a port on which a command listens or did; false where it is none. Who listened is done with the first that comes. */
 export function onPort(runs: Runs, context: Context, config: ProcessConfig, ask: ProcessAsk): boolean {
-  const listening = isPortAsk(ask) ? runs.ports.get(Number(ask.binding.slice(ask.binding.lastIndexOf(":") + 1))) : undefined
+  const listening = runs.ports.size > 0 && isPortAsk(ask) ? runs.ports.get(Number(ask.binding.slice(ask.binding.lastIndexOf(":") + 1))) : undefined
   if (!listening) return false
   const { run, text } = listening
   if (!runs.active.has(run)) {

@@ -30,19 +30,20 @@ function lastSeen({ micros, bytes, period, seen }: Counted, now: Micros): Counte
   return looks === 0 ? seen : Object.freeze({ micros, bytes, microsBefore: looks === 1 ? seen.micros : micros })
 }
 
-function count(context: Context, container: string, change: (before: Counted) => Partial<Counted>): void {
+function count(context: Context, container: string, moreMicros: number, bytes?: number): void {
   const before = read(context, container)
-  context.disk.write(usageKey(container), Object.freeze({ ...before, ...change(before), period: Math.floor(context.now / lookEvery), seen: lastSeen(before, context.now) }))
+  const after: Counted = { micros: before.micros + moreMicros, bytes: bytes ?? before.bytes, period: Math.floor(context.now / lookEvery), seen: lastSeen(before, context.now) }
+  context.disk.write(usageKey(container), Object.freeze(after))
 }
 
 type Process = Pick<ProcessConfig, "container">
 
 /** A process has computed for so long. */
-export const compute = (context: Context, { container }: Process, more: number): void => count(context, container, ({ micros }) => ({ micros: micros + more }))
+export const compute = (context: Context, { container }: Process, more: number): void => count(context, container, more)
 
 /** A process holds so much memory from now on. */
 export function hold(context: Context, { container }: Process, bytes: number): void {
-  if (read(context, container).bytes !== bytes) count(context, container, () => ({ bytes }))
+  if (read(context, container).bytes !== bytes) count(context, container, 0, bytes)
 }
 
 /** When a piece of work is done that needs a processor for so long, behind what the process has before it. (One answer after the other: these servers have one thread.) */

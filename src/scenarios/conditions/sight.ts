@@ -13,7 +13,7 @@ export interface Sight {
   readonly traffic: Readonly<Record<string, Counted>> | undefined
 }
 
-type Counted = Pick<FlowState, "sent" | "answered" | "failed" | "latencies">
+export type Counted = Pick<FlowState, "sent" | "answered" | "failed" | "latencies">
 
 export interface StoreSight {
   /** It rises with every write. */
