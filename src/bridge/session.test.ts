@@ -1,3 +1,4 @@
+import { headStart } from "../cluster/beginning.ts"
 import { expect, it } from "vitest"
 import { textAt } from "../base/json-path.ts"
 import { replay } from "../cluster/cluster.ts"
@@ -58,6 +59,13 @@ it("a manifest that is applied on the laptop becomes Pods and a Service that lea
   const { recording, now, hash } = await page.record()
   const again = replay(recording as unknown as Recording, now)
   expect("error" in again ? again.error : again.hash()).toBe(hash)
+})
+
+it("what is done while a new world runs its first minute is done at the end of it, where it can be seen", async () => {
+  const page = await new Page().boot(1)
+  page.order({ type: "boot", seed: 2, topology: {} }, { type: "pace", playing: false, speed: 1 }, { type: "run", run: "1", line: "kubectl get pods", follow: false }, { type: "record" })
+  while (!page.last("recorded")) await page.pass()
+  expect(page.last("recorded")?.recording).toMatchObject({ seed: 2, inputs: [{ at: headStart + 1 }] })
 })
 
 it("checks and peeks answer by number, and the world does not notice", async () => {

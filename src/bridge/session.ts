@@ -15,15 +15,16 @@ import { nothingCame } from "./journal.ts"
 import { kindFacts } from "./kind-facts.ts"
 import { inputOfOrder, sizeOfInput } from "./line-input.ts"
 import { encodeLink, type Linked } from "./link.ts"
+import { Lobby } from "./lobby.ts"
 import { openWorld, type Opening } from "./opening.ts"
-import { firstOrders, looks, type WorldOrder } from "./order-sorts.ts"
+import { looks, type WorldOrder } from "./order-sorts.ts"
 import { Outbox } from "./outbox.ts"
 import { Past, type Company } from "./past.ts"
 import { peekAt } from "./peek.ts"
 import { inputOfPlay } from "./playbill.ts"
 import type { Order, TerminalOrder } from "./protocol.ts"
 import { nextAfter, whyNot, type Refusal } from "./refusals.ts"
-import { isWhole, loadNext, loadRest, notLoaded, reach } from "./rest.ts"
+import { loadNext, loadRest, notLoaded, reach } from "./rest.ts"
 import type { Saved } from "./time-protocol.ts"
 import type { Surroundings } from "./surroundings.ts"
 import { Timing } from "./timing.ts"
@@ -54,8 +55,12 @@ export class Session {
   #obeyed: Seek | undefined
   /** Characters of the lines and texts that were given so far. */
   #textSize: number
-  /** Orders that wait for the rest of the engine. */
-  readonly #waiting: WorldOrder[] = []
+  readonly #lobby = new Lobby({
+    begins: () => this.#timing.begins && !this.#opening,
+    soon: () => this.#soon(),
+    take: (order) => this.#take(order),
+    refuse: (order) => this.#refuse({ why: because("part/none") }, order),
+  })
   #running = false
   /** Nothing happens in this world any more: an assertion failed, or another world took its place. */
   #over = false
@@ -89,19 +94,8 @@ export class Session {
     return session
   }
 
-  /** Takes an order. What needs the rest of the engine waits for it, and so does what comes behind that; but the world goes on, and shows itself. */
   order(order: WorldOrder): void {
-    const goesPast = this.#waiting.length > 0 ? order.type === "frame" : isWhole() || firstOrders.includes(order.type)
-    if (goesPast) return this.#take(order)
-    this.#waiting.push(order)
-    if (this.#waiting.length === 1) void this.#admit()
-  }
-
-  async #admit(): Promise<void> {
-    const loaded = await loadRest()
-    for (const order of this.#waiting.splice(0))
-      if (loaded) this.#take(order)
-      else this.#refuse({ why: because("part/none") }, order)
+    this.#lobby.enter(order)
   }
 
   /** What it touches is touched after what is under way. */
@@ -129,7 +123,7 @@ export class Session {
   /** Ends this world without a word: another one takes its place. */
   close(): void {
     this.#over = true
-    this.#waiting.length = 0
+    this.#lobby.clear()
     void this.#serially(() => this.#chronicle.close())
   }
 
