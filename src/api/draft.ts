@@ -1,5 +1,3 @@
-import { equalJson, type Json } from "../base/json.ts"
-
 /**
  * A copy of a JSON value that may be changed freely: what defaults and strategies work on before the store freezes it.
  * The one place where frozen objects become changeable again.
@@ -18,20 +16,22 @@ export function draftOf<T>(value: T): T {
 }
 
 /**
- * Puts the parts of `old` in the place of those of a finished draft that are equal to them; whether all of it is. Versions of an object then
- * share what did not change, and whoever compares, checks, freezes or hashes the new one is done with that at a glance.
+ * Puts the parts of `old` in the place of those of a finished draft that are written the same; whether all of it is. Versions of an object then
+ * share what did not change, and whoever compares, freezes or hashes the new one is done with that at a glance.
  */
 export function shareUnchanged(draft: object, old: object): boolean {
-  const [fields, before] = [draft as Record<string, unknown>, old as Record<string, unknown>]
-  const keys = Object.keys(draft)
-  let isSame = keys.length === Object.keys(old).length
+  const [keys, oldKeys] = [Object.keys(draft), Object.keys(old)]
+  let isSame = keys.length === oldKeys.length && keys.every((key, i) => key === oldKeys[i])
   for (const key of keys) {
-    const [item, was] = [fields[key], before[key]]
+    const [item, was] = [(draft as Fields)[key], (old as Fields)[key]]
     if (item === was) continue
-    if (isAlike(item, was) && Object.hasOwn(old, key) && (Object.isFrozen(item) ? equalJson(item as Json, was as Json) : shareUnchanged(item, was as object))) fields[key] = was
+    // A part of the draft that is frozen stays as it is.
+    if (isAlike(item, was) && Object.hasOwn(old, key) && shareUnchanged(item, was as object)) Reflect.set(draft, key, was)
     else isSame = false
   }
   return isSame
 }
+
+type Fields = Readonly<Record<string, unknown>>
 
 const isAlike = (a: unknown, b: unknown): a is object => typeof a === "object" && typeof b === "object" && a !== null && b !== null && Array.isArray(a) === Array.isArray(b)

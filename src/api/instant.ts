@@ -1,5 +1,4 @@
 import type { Brand } from "../base/brand.ts"
-import { memoised } from "../base/memo.ts"
 import type { Micros } from "../base/time.ts"
 
 /** A point of wall time: whole microseconds since 1970-01-01T00:00:00Z, exact from 1684 to 2255. A recording's epoch plus model time gives one. */
@@ -47,7 +46,7 @@ const two = (n: number): string => (n < 10 ? `0${n}` : String(n))
 const rfc3339 = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(?:[.,](\d+))?(Z|[+-]\d\d:\d\d)$/
 
 /** Reads an RFC 3339 time with any offset and fraction (cut to microseconds); undefined where `text` is none. */
-export const parseInstant = memoised((text): Instant | undefined => {
+export function parseInstant(text: string): Instant | undefined {
   const match = rfc3339.exec(text)
   if (!match) return undefined
   const [year, month, date, hour, minute, seconds] = match.slice(1, 7).map(Number) as [number, number, number, number, number, number]
@@ -56,7 +55,7 @@ export const parseInstant = memoised((text): Instant | undefined => {
   const offset = zone === "Z" ? 0 : (Number(zone.slice(1, 3)) * 60 + Number(zone.slice(4, 6))) * (zone[0] === "-" ? -60 : 60)
   const fraction = Number((match[7] ?? "").slice(0, 6).padEnd(6, "0"))
   return (daysSince1970(year, month, date) * day + (hour * 3600 + minute * 60 + seconds - offset) * second + fraction) as Instant
-})
+}
 
 function daysOfMonth(year: number, month: number): number {
   if (month === 2) return (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0 ? 29 : 28

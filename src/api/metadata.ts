@@ -17,10 +17,9 @@ export function validateMetadata(kind: Pick<Kind, "namespaced" | "nameFormat">, 
   const { metadata } = object
   const { labels, annotations, ownerReferences } = metadata
   let errors = old ? changes(metadata, old.metadata, path) : [...names(kind, metadata, path), ...namespaces(kind, metadata, path)]
-  // What it shares with the old one was found good then.
-  if (labels !== old?.metadata.labels) errors = errors.concat(validateLabels(labels, `${path}.labels`))
-  if (annotations !== old?.metadata.annotations) errors = errors.concat(validateAnnotations(annotations, `${path}.annotations`))
-  if (ownerReferences !== old?.metadata.ownerReferences) errors = errors.concat(owners(ownerReferences ?? [], `${path}.ownerReferences`))
+  if (labels) errors = errors.concat(validateLabels(labels, `${path}.labels`))
+  if (annotations) errors = errors.concat(validateAnnotations(annotations, `${path}.annotations`))
+  if (ownerReferences) errors = errors.concat(owners(ownerReferences, `${path}.ownerReferences`))
   if (metadata.finalizers && !old) errors = errors.concat(finalizers(metadata.finalizers, `${path}.finalizers`))
   return metadata.managedFields ? errors.concat(managedFields(metadata.managedFields, `${path}.managedFields`)) : errors
 }

@@ -1,15 +1,18 @@
 /**
  * A pure function of a text that remembers what it gave, for texts that come again and again. All callers share a result, so none may change it.
- * With `max` results it forgets them all. It is no part of a world: whatever it remembers, histories are the same.
+ * `undefined` is worked out anew each time, and with `max` results it forgets them all. It is no part of a world: whatever it remembers, histories are the same.
  */
 export function memoised<T>(compute: (text: string) => T, max = 10_000): (text: string) => T {
   const known = new Map<string, T>()
   return (text) => {
     const before = known.get(text)
     if (before !== undefined) return before
-    const result = compute(text)
+    if (text.length > lengthMax) return compute(text)
+    // A copy: to an engine a piece of a longer text may be a view of it, and would keep a whole manifest alive.
+    const own = JSON.parse(JSON.stringify(text)) as string
+    const result = compute(own)
     if (known.size >= max) known.clear()
-    if (text.length <= lengthMax) known.set(text, result)
+    known.set(own, result)
     return result
   }
 }

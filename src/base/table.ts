@@ -1,3 +1,5 @@
+import { assert } from "./assert.ts"
+
 type Key = string | number
 
 /**
@@ -45,18 +47,16 @@ export class Table<K extends Key, V> {
   }
 
   get(key: K): V | undefined {
-    let node = this.#root
-    if (!node) return undefined
-    while (!node.isLeaf) node = node.items[placeIn(node, key)] as Node
-    const place = placeIn(node, key)
-    return place >= 0 && node.keys[place] === key ? (node.items[place] as V) : undefined
+    const found = this.#root && valueIn(this.#root, key)
+    return found === missing ? undefined : (found as V | undefined)
   }
 
   has(key: K): boolean {
-    return this.atOrBelow(key)?.[0] === key
+    return this.#root !== undefined && valueIn(this.#root, key) !== missing
   }
 
   set(key: K, value: V): void {
+    assert(!Number.isNaN(key), "NaN has no place in any order")
     const owner = (this.#token ??= {})
     const root = this.#root ? owned(this.#root, owner) : { owner, isLeaf: true, keys: [], items: [] }
     if (put(root, key, value)) this.#size++
@@ -125,6 +125,15 @@ function placeIn({ isLeaf, keys }: Node, key: Key): number {
     else low = middle + 1
   }
   return low - 1
+}
+
+const missing = Symbol("missing")
+
+function valueIn(root: Node, key: Key): unknown {
+  let node = root
+  while (!node.isLeaf) node = node.items[placeIn(node, key)] as Node
+  const place = placeIn(node, key)
+  return place >= 0 && node.keys[place] === key ? node.items[place] : missing
 }
 
 const owned = (node: Node, owner: object): Node => (node.owner === owner ? node : { owner, isLeaf: node.isLeaf, keys: node.keys.slice(), items: node.items.slice() })
@@ -200,6 +209,7 @@ function gather(node: Node, from: Key | undefined, below: Key | undefined, part:
 function* entriesOf(node: Node, from: Key | undefined, below: Key | undefined): Generator<[Key, unknown]> {
   const end = endIn(node, below)
   for (let i = from === undefined ? 0 : startIn(node, from); i < end; i++) {
+    assert(i < node.keys.length, "a table was changed while somebody went through it")
     if (node.isLeaf) yield [node.keys[i] as Key, node.items[i]]
     else yield* entriesOf(node.items[i] as Node, from, below)
   }

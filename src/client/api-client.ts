@@ -157,7 +157,7 @@ function reserve(client: ApiClient, { name, qps, burst }: Asker, now: Micros): M
 
 function wait(context: Context, client: ApiClient, errand: Errand, delay: Micros): void {
   const number = client.nextWaiting++
-  client.waiting.set(number, { errand: errand, cause: context.cause })
+  client.waiting.set(number, { errand, cause: context.cause })
   const timer: ClientTimer = { type: "client/send", waiting: number }
   context.timer(`client/${number}`, (context.now + Math.max(1, delay)) as Micros, timer)
 }

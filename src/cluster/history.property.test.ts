@@ -1,5 +1,7 @@
 import fc from "fast-check"
-import { describe, expect, it } from "vitest"
+import { describe, expect, it, onTestFinished } from "vitest"
+import { hashValue } from "../base/hash.ts"
+import { Table } from "../base/table.ts"
 import { seconds, type Micros } from "../base/time.ts"
 import { actorId, type ActorId, type Body, type HostId } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
@@ -111,6 +113,24 @@ describe("the history of a cluster", () => {
       }),
       { numRuns: 4 },
     )
+  }, patienceMillis)
+
+  it("stays as it was kept, also where messages are not frozen: nobody changes a value that was put into a Table", () => {
+    const voting = { ...topology, controlPlanes: 3, etcd: 3 }
+    const world = new World(openCluster(voting, { epochMicros: 1_767_268_800_000_000, shards: 1 }).setup)
+    const hashes = new Map<unknown, number>()
+    const { set } = Object.getOwnPropertyDescriptors(Table.prototype)
+    Table.prototype.set = function (key, value: unknown) {
+      if (!hashes.has(value)) hashes.set(value, hashValue(value))
+      set.value?.call(this, key, value)
+    }
+    onTestFinished(() => void Object.defineProperty(Table.prototype, "set", set))
+    world.run(seconds(30))
+    world.input(directorOf(voting), { type: "play/start", script: outage, seed: 5 } as Body)
+    // After a checkpoint each actor's state is copied, which fails for what a state may not hold.
+    while (world.now < end && world.step()) world.kernels[0]?.checkpoint()
+    expect(hashes.size).toBeGreaterThan(10_000)
+    expect([...hashes].find(([value, hash]) => hashValue(value) !== hash)).toBeUndefined()
   }, patienceMillis)
 
   it("is one where a play is directed from within: in 2 and 5 shards, from its recording, and on from a moment of it", () => {

@@ -45,7 +45,7 @@ export function passFrame(stack: Context, passing: Passing): void {
   const resent = verdict.losses === 0 ? 0 : retryFirst * ((1 << verdict.losses) - 1)
   const at = Math.max(stack.now + verdict.micros + resent, (entry.passedAt ?? 0) + 1) as Micros
   const state = states[packet.frame.type] ?? entry.state
-  tracked.set(flow, Object.freeze({ ...entry, state, passedAt: at, since: state === entry.state ? entry.since : stack.now }))
+  tracked.set(flow, { ...entry, state, passedAt: at, since: state === entry.state ? entry.since : stack.now })
   if (next === undefined) stack.send(to, incarnation, at, packet)
   else stack.send(stackOf(next), 0, at, { ...passing, via } satisfies Passing as Body)
 }

@@ -25,7 +25,7 @@ type Place = Pick<Endpoint, "address" | "port">
 /** Nobody has answered yet; its connection stays open; it was answered, and is over; it was refused. */
 export type FlowState = "asked" | "open" | "over" | "refused"
 
-/** A flow that began on a host, or that its rules sent on, as connection tracking remembers it: what it was, and what the rules made of it. Frozen. */
+/** A flow that began on a host, or that its rules sent on, as connection tracking remembers it: what it was, and what the rules made of it. */
 export interface Tracked {
   readonly protocol: Exclude<Protocol, "icmp">
   readonly source: string

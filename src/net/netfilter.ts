@@ -113,7 +113,7 @@ const rulesMax = 20_000
 export function walk(chains: Chains, start: string, packet: Packet, around: Around, marked = false, policy: "accept" | "drop" = "accept"): Verdict {
   const course: Course = { packet, around, source: numberOf(packet.source), destination: numberOf(packet.destination), asked: 0, type: policy, to: undefined, marked, masquerade: false, chains: [] }
   through(linked(chains).get(start), course, 0)
-  return course
+  return { type: course.type, to: course.to, marked: course.marked, masquerade: course.masquerade, chains: course.chains }
 }
 
 /** A packet on its way through chains, and the verdict as it stands. */

@@ -3,7 +3,7 @@ import type { Micros } from "../base/time.ts"
 
 export type ProbeKind = "readiness" | "liveness" | "startup"
 
-/** The prober of one container and kind. Frozen; replaced in the table. */
+/** The prober of one container and kind. Replaced in the table. */
 export interface ProbeWorker {
   readonly uid: string
   readonly container: string

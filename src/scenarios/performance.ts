@@ -8,7 +8,7 @@ import type { Scene, TrafficSight } from "./conditions/scene.ts"
 import type { Counted, Sight } from "./conditions/sight.ts"
 import type { GoalState } from "./goals.ts"
 
-/** What a flow of users has done since it began. */
+/** What a flow of users has done since it began. Frozen. */
 interface FlowCount {
   readonly sent: number
   readonly answered: number
@@ -110,7 +110,7 @@ export function countsNow(before: Performance["traffic"], flows: Sight["traffic"
   for (const id of Object.keys(flows)) {
     const { sent, answered, failed, latencies } = flows[id] as Counted
     const known = counts[id]
-    if (known?.sent !== sent || known.answered !== answered || known.failed !== failed) counts = Object.freeze({ ...counts, [id]: { sent, answered, failed, latency: { ...latencies } } })
+    if (known?.sent !== sent || known.answered !== answered || known.failed !== failed) counts = Object.freeze({ ...counts, [id]: Object.freeze({ sent, answered, failed, latency: Object.freeze({ ...latencies }) }) })
   }
   return counts
 }

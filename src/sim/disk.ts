@@ -32,6 +32,7 @@ export function newDisk(files: Readonly<Record<string, unknown>> = {}): DiskStat
 export function moveFile({ view, durable, syncing }: DiskState, from: string, to: string): boolean {
   const value = view.get(from)
   if (value === undefined) return false
+  // Checkpoints share what syncs have kept.
   for (const [sync, files] of syncing.clone().entries()) syncing.set(sync, files.clone())
   for (const table of [view, durable, ...syncing.values()]) {
     table.delete(from)

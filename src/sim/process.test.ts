@@ -3,6 +3,7 @@ import { seconds, type Micros } from "../base/time.ts"
 import { clientHost, EchoWorld, serverHost } from "../testing/echo.ts"
 import { gossipSetup } from "../testing/gossip.ts"
 import { fabric } from "../net/fabric.ts"
+import { cloneDisk, makeDurable, moveFile, newDisk } from "./disk.ts"
 import type { Host } from "./host.ts"
 import type { Kernel } from "./kernel.ts"
 import { actorId, noticeOf, processWatch, type Body, type Event, type FileChanged, type HostId, type HostSpec, type Program } from "./types.ts"
@@ -18,6 +19,16 @@ const order = (world: World, type: string): void => void world.input(actorId(hos
 const memory = (kernel: Kernel | undefined): { calls: number; saved: number } => kernel?.hosts[host - 1]?.actors[1]?.state as never
 
 describe("a process", () => {
+  it("is seen by who overlooks the world as long as it runs", () => {
+    const world = new World(gossipSetup(7))
+    const [all = 0, ...later] = ["process/start", "process/stop", "process/start"].map((word) => {
+      order(world, word)
+      world.run((world.now + seconds(5)) as Micros)
+      return world.kernels[0]?.overlook("gossip").length
+    })
+    expect(later).toEqual([all - 1, all])
+  })
+
   it("never acts again once its host has crashed", () => {
     const world = new World(gossipSetup(7))
     world.run(seconds(5))
@@ -79,6 +90,15 @@ describe("a disk", () => {
     order(world, "host/crash")
     world.run((world.now + 1) as Micros)
     expect(count(world, "view")).toBe(durable)
+  })
+
+  it("keeps a file where it was moved to during a sync, and a checkpoint from before keeps it where it was", () => {
+    const disk = newDisk({ here: 1 })
+    disk.syncing.set(1, disk.view.clone())
+    const kept = cloneDisk(disk)
+    moveFile(disk, "here", "there")
+    for (const each of [disk, kept]) makeDurable(each, 1)
+    expect([disk.durable.keys(), kept.durable.keys()]).toEqual([["there"], ["here"]])
   })
 
   it("keeps everything when only the process is killed", () => {

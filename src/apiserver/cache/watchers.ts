@@ -46,7 +46,7 @@ export const streamKey = ({ connection, stream }: Handle): string => `${connecti
 /** Fields by which watchers are found, as upstream's indexed trigger functions: kubelets watch the Pods of their own node. */
 const indexedFields: Readonly<Record<string, string>> = { "/v1/pods": "spec.nodeName", "/v1/secrets": "metadata.name", "/v1/configmaps": "metadata.name" }
 
-/** The narrowest of: one object, one value of an indexed field, a namespace, everything. */
+/** The narrowest of: one object, one value of an indexed field, a namespace, everything. {@link hasNarrowScopes} relies on the signs. */
 function scopeOf({ resource, namespace, fields }: WatchPlan): string {
   const name = exactField(fields, "metadata.name")
   if (name !== undefined) return `${resource}=${namespace}/${name}`

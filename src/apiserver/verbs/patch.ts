@@ -67,9 +67,9 @@ export function patchedDraft(exchange: Exchange, type: string, current: ApiObjec
   return isFailure(decoded) ? decoded : draftFrom(exchange, decoded)
 }
 
-/** A write of a status keeps the old spec anyway. That of a Pod or a workload is most of the object, and no default of its status depends on it: it is not read again. */
+/** A write of a status keeps the old spec anyway. That of a Pod is most of the object, and neither a default outside it nor the admission of a status depends on it: it is not read again. */
 function withoutKeptSpec({ resource, info }: Exchange, patched: JsonObject, current: ApiObject): JsonObject {
-  return info.subresource === "status" && resource.kind.podSpec !== "" && patched["spec"] === fieldsOf(current)["spec"] ? { ...patched, spec: {} } : patched
+  return info.subresource === "status" && resource.kind.schema === "v1/Pod" && patched["spec"] === fieldsOf(current)["spec"] ? { ...patched, spec: {} } : patched
 }
 
 /** What a patch has made is no object of the kind. */

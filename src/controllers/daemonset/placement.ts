@@ -3,6 +3,7 @@ import type { Node } from "../../api/kinds/node.ts"
 import type { Pod, PodSpec, PodTemplate } from "../../api/kinds/pod/types.ts"
 import { demandOf, meetsDemand } from "../../api/rules/node-affinity.ts"
 import { repelling, untoleratedTaint } from "../../api/rules/tolerations.ts"
+import { derived } from "../../base/memo.ts"
 
 type Toleration = NonNullable<PodSpec["tolerations"]>[number]
 type Affinity = NonNullable<PodSpec["affinity"]>
@@ -13,16 +14,11 @@ export interface Verdict {
   readonly mayStay: boolean
 }
 
-const verdicts = new WeakMap<object, WeakMap<Node, Verdict>>()
+const judgeOf = derived((template: PodTemplate) => derived((node: Node) => judge(node, template)))
 
 /** What the template says about a node: its name, labels and taints. Room does not matter: that is the scheduler's. Upstream: NodeShouldRunDaemonPod. */
 export function verdictOn(node: Node, set: DaemonSet): Verdict {
-  const template = set.spec?.template ?? {}
-  let known = verdicts.get(template)
-  if (!known) verdicts.set(template, (known = new WeakMap()))
-  let verdict = known.get(node)
-  if (!verdict) known.set(node, (verdict = judge(node, template)))
-  return verdict
+  return judgeOf(set.spec?.template ?? {})(node)
 }
 
 function judge(node: Node, { spec }: PodTemplate): Verdict {

@@ -1,6 +1,7 @@
 import { memoised } from "../../base/memo.ts"
 
-/** Where things of the node are on its disk. A path that begins with "/" is a file of the node itself, as `hostPath` volumes see it. */
+// Where things of the node are on its disk. A path that begins with "/" is a file of the node itself, as `hostPath` volumes see it.
+// Keys that each request to a container needs are remembered: a text that was just put together must be copied before it can be compared.
 
 /** What a container has written outside its volumes. */
 export const layerOf = memoised((container) => `/run/containerd/io.containerd.runtime.v2.task/k8s.io/${container.replace(/^.*\//, "")}/rootfs`)

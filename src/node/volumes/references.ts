@@ -1,12 +1,13 @@
 import type { Pod } from "../../api/kinds/pod/types.ts"
+import { derived } from "../../base/memo.ts"
 import { everyContainer } from "../restart-policy.ts"
 
 export type SourcePlural = "configmaps" | "secrets" | "persistentvolumeclaims" | "persistentvolumes"
 
 /** What a Pod refers to in its namespace, each once: "configmaps/NAME", "secrets/NAME", "persistentvolumeclaims/NAME". */
-export function referencesOf({ spec }: Pod): readonly string[] {
-  const known = remembered.get(spec)
-  if (known) return known
+export const referencesOf = ({ spec }: Pod): readonly string[] => referencesIn(spec)
+
+const referencesIn = derived((spec: Pod["spec"]): readonly string[] => {
   const found = new Set<string>()
   const add = (plural: SourcePlural, name: string | undefined): void => void (name && found.add(`${plural}/${name}`))
   for (const { configMap, secret, projected, persistentVolumeClaim } of spec.volumes ?? []) {
@@ -28,10 +29,5 @@ export function referencesOf({ spec }: Pod): readonly string[] {
       add("secrets", valueFrom?.secretKeyRef?.name)
     }
   }
-  const references = [...found]
-  remembered.set(spec, references)
-  return references
-}
-
-/** A function of the spec, which is frozen and shared: worked out once. */
-const remembered = new WeakMap<object, readonly string[]>()
+  return [...found]
+})

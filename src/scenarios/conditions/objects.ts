@@ -8,6 +8,7 @@ import type { RecordType, Value } from "../../base/cel/types.ts"
 import { listOf } from "../../base/cel/types.ts"
 import { listAt, numberAt, text, textAt } from "../../base/json-path.ts"
 import type { Json, JsonObject } from "../../base/json.ts"
+import { derived } from "../../base/memo.ts"
 
 /** What conditions see of an object, besides the whole of it (`object`): a few facts by short names. */
 interface Facts {
@@ -30,19 +31,9 @@ const condition = (object: JsonObject, type: string): string => textAt(listAt(ob
 
 const ageOf = (time: string, now: number): number => Math.max(0, now - (parseInstant(time) ?? now))
 
-/** The same for one version of an object, which never changes: found once. */
-function once(of: (object: JsonObject) => { readonly [field: string]: Value }): Facts["of"] {
-  const known = new WeakMap<JsonObject, { readonly [field: string]: Value }>()
-  return (object) => {
-    const facts = known.get(object) ?? of(object)
-    known.set(object, facts)
-    return facts
-  }
-}
-
 export const podFacts: Facts = {
   type: { name: "pod", fields: { name: "string", node: "string", phase: "string", ready: "bool", terminating: "bool", restarts: "int", ip: "string", reason: "string", object: "any" } },
-  of: once((pod) => ({
+  of: derived((pod: JsonObject) => ({
     name: textAt(pod, "metadata", "name"),
     node: textAt(pod, "spec", "nodeName"),
     phase: textAt(pod, "status", "phase"),
@@ -57,7 +48,7 @@ export const podFacts: Facts = {
 
 export const nodeFacts: Facts = {
   type: { name: "node", fields: { name: "string", zone: "string", ready: "string", taints: listOf("string"), unschedulable: "bool", object: "any" } },
-  of: once((node) => ({
+  of: derived((node: JsonObject) => ({
     name: textAt(node, "metadata", "name"),
     zone: textAt(node, "metadata", "labels", "topology.kubernetes.io/zone"),
     ready: condition(node, "Ready") || "Unknown",

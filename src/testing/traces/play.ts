@@ -92,7 +92,7 @@ export function play({ startsAt, acts, burdens, stage }: Scenario, marks: readon
   /** Of a host: what its disk has below a key, and all that runs there on its own. */
   function lose({ host: name, loses: below = "" }: Extract<Act, { input: HostInput }>, t: number): void {
     const host = world.kernels[0]?.hosts[setup.hosts.findIndex((each) => each.name === name)]
-    for (const files of [host?.disk.view, host?.disk.durable]) for (const key of files?.keys(below, prefixEnd(below)) ?? []) files?.delete(key)
+    for (const files of [host?.disk.view, host?.disk.durable, ...(host?.disk.syncing.values() ?? [])]) for (const key of files?.keys(below, prefixEnd(below)) ?? []) files?.delete(key)
     for (const actor of host?.actors ?? []) if (actor?.parent !== undefined && actor.condition !== "ended") give(name, { type: "process/kill", process: actor.name }, t)
   }
 

@@ -1,6 +1,6 @@
-import { derived } from "../../../../base/memo.ts"
 import { RE2JS, RE2JSSyntaxException } from "re2js"
 import { equalJson, isObject, type Json, type JsonObject } from "../../../../base/json.ts"
+import { derived } from "../../../../base/memo.ts"
 import { invalid, notSupported, required, tooLong, tooMany, type FieldError } from "../../../field-error.ts"
 import { isOne, type Schema } from "../structural-schema.ts"
 import { Findings } from "./findings.ts"

@@ -1,0 +1,25 @@
+import fc from "fast-check"
+import { expect, test } from "vitest"
+import { deepFreeze } from "../base/freeze.ts"
+import { draftOf, shareUnchanged } from "./draft.ts"
+
+test("a draft takes from the old version the parts that did not change", () => {
+  const old = deepFreeze({ labels: { app: "web" }, conditions: [{ type: "Scheduled" }, { type: "Ready" }] })
+  const draft = { labels: { app: "web" }, conditions: [{ type: "Scheduled" }, { type: "Gone" }] }
+  shareUnchanged(draft, old)
+  expect(draft.labels).toBe(old.labels)
+  expect(draft.conditions[0]).toBe(old.conditions[0])
+})
+
+test("whatever it shares, a draft is written as before, to the order of its fields", () => {
+  // Of few names and values, so that two of them have parts in common.
+  const small = fc.object({ key: fc.constantFrom("a", "b", "0", "__proto__"), values: [fc.constantFrom(1, null)], maxKeys: 2, maxDepth: 2 })
+  fc.assert(
+    fc.property(small, small, fc.boolean(), (wanted, old, isFrozen) => {
+      const draft = { part: isFrozen ? deepFreeze(wanted) : draftOf(wanted) }
+      expect(shareUnchanged(draft, deepFreeze({ part: old }))).toBe(JSON.stringify(wanted) === JSON.stringify(old))
+      expect(JSON.stringify(draft.part)).toBe(JSON.stringify(wanted))
+    }),
+    { numRuns: 2_000 },
+  )
+})
