@@ -61,6 +61,14 @@ test("a page on another origin shows two clusters under a strict policy, one of 
   })
   await expect(closed.getByTestId("elapsed")).toHaveText("+00:42.000000")
   await expect(closed.locator("html")).toHaveAttribute("data-theme", "dark")
+  // Each of these waits for the one before.
+  await page.locator("#closed").evaluate((cluster: HTMLElementTagNameMap["orrery-cluster"]) => {
+    cluster.reset()
+    cluster.apply("{apiVersion: v1, kind: Pod, metadata: {name: web-more}, spec: {containers: [{name: web, image: nginx}]}}")
+    cluster.seek(200)
+  })
+  await expect(closed.getByTestId("elapsed")).toHaveText("+03:20.000000", { timeout: 60_000 })
+  await expect(closed.getByRole("button", { name: /web-more/ }).first()).toBeAttached()
   expect([...asked].toSorted()).toEqual([new URL(page.url()).origin, orrery].toSorted())
   expect(await page.context().cookies()).toEqual([])
   expect(complaints).toEqual([])

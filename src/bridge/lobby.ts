@@ -3,8 +3,8 @@ import { isWhole, loadRest } from "./rest.ts"
 
 /** The world for which orders are. */
 interface Taker {
-  /** Whether it is new, and still runs its first minute at full speed. */
-  begins(): boolean
+  /** Whether it runs to a moment at full speed, as a new one does through its first minute. */
+  hurries(): boolean
   /** Lets it run for a moment. */
   soon(): Promise<void>
   take(order: WorldOrder): void
@@ -14,7 +14,7 @@ interface Taker {
 
 /**
  * Where orders wait that come too early, and those behind them, while the world goes on and shows itself. An order waits for the rest of the engine
- * if it needs that. A deed also waits for the end of the first minute: all that comes of it would else be over before anybody saw it.
+ * if it needs that. A deed also waits while the world hurries: all that comes of it would else be over before anybody saw it.
  */
 export class Lobby {
   readonly #world: Taker
@@ -36,7 +36,7 @@ export class Lobby {
     this.#waiting.length = 0
   }
 
-  readonly #wouldPassUnseen = ({ type }: WorldOrder): boolean => (type === "act" || type === "run") && this.#world.begins()
+  readonly #wouldPassUnseen = ({ type }: WorldOrder): boolean => (type === "act" || type === "run") && this.#world.hurries()
 
   async #admit(): Promise<void> {
     if (!(await loadRest())) return this.#waiting.splice(0).forEach((order) => this.#world.refuse(order))

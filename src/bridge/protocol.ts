@@ -23,8 +23,8 @@ export type Order =
   | { readonly type: "open"; readonly from: Source }
   | { readonly type: "pace"; readonly playing: boolean; readonly speed: number }
   | { readonly type: "step" }
-  /** Shows another moment of this branch, or of another one, and stops there. Only the last of several that wait is obeyed. */
-  | { readonly type: "seek"; readonly at: Micros; readonly branch?: number }
+  /** Shows another moment of this branch, or of another one, and stops there. Only the last of several that wait is obeyed. With `beyond` it may lie after the branch's end. */
+  | { readonly type: "seek"; readonly at: Micros; readonly branch?: number; readonly beyond?: true }
   /** Begins a branch at this moment, in which what came after has not happened. A learner's change of the past does it too. */
   | { readonly type: "fork"; readonly name?: string }
   | { readonly type: "branch/name"; readonly branch: number; readonly name: string }

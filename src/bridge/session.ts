@@ -56,7 +56,7 @@ export class Session {
   /** Characters of the lines and texts that were given so far. */
   #textSize: number
   readonly #lobby = new Lobby({
-    begins: () => this.#timing.begins && !this.#opening,
+    hurries: () => this.#timing.hurries && !this.#opening,
     soon: () => this.#soon(),
     take: (order) => this.#take(order),
     refuse: (order) => this.#refuse({ why: because("part/none") }, order),
@@ -251,16 +251,17 @@ export class Session {
   }
 
   /** Shows another moment; given up where another one is wanted meanwhile. What was never told on the way there is told. */
-  async #seekTo({ at, branch = this.#chronicle.branch.id }: Extract<Order, { type: "seek" }>): Promise<void> {
+  async #seekTo({ at, beyond, branch = this.#chronicle.branch.id }: Extract<Order, { type: "seek" }>): Promise<void> {
     this.#drain()
     const wanted = async (): Promise<boolean> => {
       await this.#soon()
       return this.#obeyed?.state === "obeyed"
     }
-    const goal = await this.#past.seek(at, branch, wanted)
+    const reached = await this.#past.seek(at, branch, wanted)
     this.#timing.halt(this.#chronicle.now)
-    if (goal === undefined) return
+    if (reached === undefined) return
     this.#outbox.abandon()
+    const goal = beyond ? at : reached
     if (goal <= this.#chronicle.now) return
     this.#timing.runTo(goal)
     await this.#slice()

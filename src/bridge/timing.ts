@@ -16,7 +16,6 @@ interface Skip extends Run {
   readonly looks?: { readonly holds: () => boolean; next: Micros }
   /** Whether the way is to be seen: time goes by at a speed, and not as fast as it can. */
   readonly paced?: boolean
-  readonly isFirst?: true
 }
 
 /** Between two looks whether a condition holds. */
@@ -33,7 +32,7 @@ export class Timing {
   /** `start`: where a world that was just opened is run at once. */
   constructor(wallMillis: () => number, now: Micros, start: Run) {
     this.#wallMillis = wallMillis
-    this.#skip = { ...start, to: "moment", isFirst: true }
+    this.#skip = { ...start, to: "moment" }
     this.#pacer = new Pacer(wallMillis(), now)
   }
 
@@ -46,9 +45,9 @@ export class Timing {
     return this.#skip !== undefined && !this.#skip.paced
   }
 
-  /** Whether the world is still on the way on which it was sent when it was opened. */
-  get begins(): boolean {
-    return this.#skip?.isFirst === true
+  /** Whether the world runs to a moment at full speed. */
+  get hurries(): boolean {
+    return this.#skip?.to === "moment"
   }
 
   /** Whether something is still looked for that was to hold. */

@@ -141,6 +141,8 @@ class Cluster extends HTMLElement implements OrreryCluster {
   #order(order: ClusterOrder): void {
     if (this.#ready) this.#frame?.contentWindow?.postMessage({ orrery: 1, ...order } satisfies Enveloped<ClusterOrder>, this.#sandboxed ? "*" : home.origin)
     else this.#waiting.push(order)
+    // What follows is for the new cluster.
+    if (order.type === "reset") this.#ready = false
   }
 }
 

@@ -13,6 +13,7 @@ export const poster = {
 export const embedded = {
   reset: "Begin anew",
   away: "Open this moment in a tab of its own",
+  broken: "the scenario cannot be played: the frame says what is wrong with it",
   none: "there is no lesson or scenario {{name}}",
   closed: "this frame may open no links. The address is {{address}}",
 } as const

@@ -5,7 +5,7 @@ import { micros } from "../../base/time.ts"
 import type { ClusterOrder } from "../../bridge/embed-protocol.ts"
 import type { EngineHandle } from "../../bridge/protocol.ts"
 import { speak } from "../../messages/say.ts"
-import { connect, seek } from "../engine/connection.ts"
+import { connect } from "../engine/connection.ts"
 import { settings } from "../settings.ts"
 import { listenForShortcuts } from "../shortcuts.ts"
 import { startMessages } from "../text.ts"
@@ -18,7 +18,7 @@ import { heedAttention } from "./attention.ts"
 import { converse } from "./host.ts"
 import { leaving } from "./leave.ts"
 import { keepHeight } from "./height.ts"
-import { applyText, openWanted } from "./world.ts"
+import { applyText, openWanted, showMoment } from "./world.ts"
 
 /** Shows a cluster within somebody else's page, as that asks for it in the frame's address. */
 export function startEmbed(engine: EngineHandle): void {
@@ -34,7 +34,7 @@ export function startEmbed(engine: EngineHandle): void {
   heedAttention()
   if (isSandboxed()) document.addEventListener("click", visitLink)
   // Whoever opens the frame in a tab of its own has no page around it.
-  if (wanted.host !== undefined && parent !== window) converse(wanted.host, (order) => obey(order, begin))
+  if (wanted.host !== undefined && parent !== window) converse(wanted.host, (order) => obey(order, engine, begin))
   const begin = openWanted(engine, wanted)
   keepHeight(wanted.lesson !== undefined || wanted.scenario !== undefined)
   fetchLateParts()
@@ -45,14 +45,14 @@ export function startEmbed(engine: EngineHandle): void {
   )
 }
 
-function obey(order: ClusterOrder, begin: () => void): void {
+function obey(order: ClusterOrder, engine: EngineHandle, begin: () => void): void {
   switch (order.type) {
     case "theme":
       return settings.setState({ theme: order.theme })
     case "reset":
       return begin()
     case "seek":
-      return seek(micros(Math.round(order.seconds * 1_000_000)))
+      return showMoment(engine, micros(Math.round(order.seconds * 1_000_000)))
     case "apply":
       return applyText(order.manifest)
     default:

@@ -1,3 +1,4 @@
+import type { Micros } from "../../base/time.ts"
 import type { Answer, EngineHandle } from "../../bridge/protocol.ts"
 import type { Saved } from "../../bridge/time-protocol.ts"
 import { sayText } from "../../messages/say.ts"
@@ -47,7 +48,7 @@ export function openWanted(engine: EngineHandle, wanted: Wanted): () => void {
     if (answer.type === "opened") keeping.setState({ until: undefined })
     if (answer.type === "refused" && answer.unopened) {
       keeping.setState({ notice: { say: "unreadable", values: { message: whyRefused(answer.why) } } })
-      if (!world.getState().booted) openWorld(seed, {})
+      doWithout(seed, whyRefused(answer.why))
     }
   })
   world.subscribe((state) => {
@@ -68,24 +69,47 @@ async function openPlay({ seed, lesson = "", scenario }: Wanted): Promise<void> 
   showTab("lesson")
   const isThere = scenario === undefined ? await (await import("../lesson/teacher.ts")).openLessonNamed(lesson, true) : await (await import("../scenario/stage-manager.ts")).playNamed(scenario)
   if (isThere) return
-  if (!world.getState().booted) openWorld(seed, {})
+  const name = scenario ?? lesson
+  const isName = !name.includes("\n")
+  const message = isName ? sayText("embedded>none", { name }) : sayText("embedded>broken")
+  doWithout(seed, message)
   await worldOpens()
   // What is wrong with a text is said where it would be played.
-  const name = scenario ?? lesson
-  if (/^[^\n]*$/.test(name)) refuse({ message: sayText("embedded>none", { name }) })
+  if (isName) refuse({ message })
+}
+
+/** What was wanted can't be opened: the page around is told, and goes on with the cluster that there is, or with an empty one. */
+function doWithout(seed: number, message: string): void {
+  const { booted } = world.getState()
+  tell({ type: "failed", message })
+  if (booted) tell({ type: "ready", seed: booted.seed })
+  else openWorld(seed, {})
 }
 
 const hasBegun = ({ now, skipping }: World): boolean => now > 0 && !skipping
 
-let applied = Promise.resolve()
+let asked: Promise<unknown> = Promise.resolve()
+
+/** Does what the page around asks once all that it asked before is done, however that went. */
+function inTurn(action: () => Promise<unknown>): void {
+  asked = asked.catch(() => undefined).then(action)
+}
+
+/** Shows another moment, also one that is still to come. */
+export function showMoment(engine: EngineHandle, at: Micros): void {
+  inTurn(() => {
+    engine.order({ type: "seek", at, beyond: true })
+    // Orders are obeyed one after the other: with this answer the world is on its way, and deeds wait until it is there.
+    return save()
+  })
+}
 
 /**
  * Writes a manifest into the editor, applies it, and follows what comes of it, though time stood still. Of several each waits for the one before.
  * The editor says what is wrong with one, and is shown then.
  */
 export function applyText(manifest: string): void {
-  // What went wrong with one is no hindrance for the next.
-  applied = applied.catch(() => undefined).then(async () => {
+  inTurn(async () => {
     const refused = tooMuch(manifest)
     if (!refused) replaceDraft(manifest)
     const done = refused ? undefined : applyDraft()
