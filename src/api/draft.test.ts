@@ -20,6 +20,6 @@ test("whatever it shares, a draft is written as before, to the order of its fiel
       expect(shareUnchanged(draft, deepFreeze({ part: old }))).toBe(JSON.stringify(wanted) === JSON.stringify(old))
       expect(JSON.stringify(draft.part)).toBe(JSON.stringify(wanted))
     }),
-    { numRuns: 2_000 },
+    { numRuns: 2_000, examples: [[{ a: 1, b: 1 }, { b: 1, a: 1 }, false]] },
   )
 })

@@ -1,5 +1,6 @@
 import { placesIn, type YamlPlace } from "../api/yaml-places.ts"
 import { readDocuments } from "../api/yaml.ts"
+import { listAt } from "../base/json-path.ts"
 import type { Json, JsonObject } from "../base/json.ts"
 import { optional, record } from "../base/shape/record.ts"
 import { oneOf, text, whole } from "../base/shape/scalars.ts"
@@ -73,6 +74,13 @@ export function readScenario(source: string, files: Files): { readonly scenario:
   if (read.play.stops.length === 0 && !read.play.goals.some(({ mode, within }) => mode === "Eventually" || within !== undefined)) return placed(source, [{ path: "spec.goals", message: "nothing ends this play: give a goal that comes true (Eventually), or stopWhen" }])
   const topology = readTopology(cluster)
   return "error" in topology ? placed(source, [{ path: "spec.cluster", message: topology.error }]) : { scenario: { name: metadata.name, seed: seed as number, topology, script } }
+}
+
+/** What a cue complained of when it was played, at its place in the text of a scenario or solution; nothing where that has no such cue. */
+export function problemsOfCue(source: string, cue: string, message: string): readonly FileProblem[] {
+  const file = readDocuments(source).documents[0]?.value as JsonObject
+  const timeline = "spec" in file ? ["spec", "timeline"] : ["timeline"]
+  return placed(source, listAt(file, ...timeline).flatMap(({ name }, i) => (name === cue ? [{ path: `${timeline.join(".")}[${i}]`, message }] : []))).problems
 }
 
 /** "zone-loss.yaml:12:5: spec.timeline[2].at: must be a duration such as 90s or 2m, not 5" */

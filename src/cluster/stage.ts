@@ -7,7 +7,7 @@ import { viewPlay, type PlayView } from "../scenarios/view.ts"
 import type { TerminalOutput } from "../shell/terminal.ts"
 import type { Kernel } from "../sim/kernel.ts"
 import type { Recording } from "../sim/recording.ts"
-import { actorId, type Body, type HostId } from "../sim/types.ts"
+import { actorId, type Body } from "../sim/types.ts"
 import { World, type Moment } from "../sim/world.ts"
 import { epochMicros, headStart } from "./beginning.ts"
 import { engineId, openCluster } from "./cluster.ts"
@@ -49,9 +49,10 @@ export class Stage {
     return this.#world.now
   }
 
+  /** With nothing hidden. */
   get play(): PlayView | undefined {
     const state = this.#director
-    return state && viewPlay(state, this.now)
+    return state && viewPlay(state, this.now, "lifted")
   }
 
   /** Whether a play has come to its end. */
@@ -105,11 +106,14 @@ export class Stage {
     return exit === 0 ? "" : `exit ${exit}: ${said.trim()}`
   }
 
-  /** Does something to a machine, or to a process on it. False where there is no such machine. */
-  handle(host: string, body: Body): boolean {
-    const index = this.#kernel.hosts.findIndex(({ spec, removed }) => spec.name === host && !removed)
-    if (index >= 0) this.#give(actorId((index + 1) as HostId, 0), body)
-    return index >= 0
+  /** Does something to a machine, or to a process on it; gives why that can't be, or "". */
+  handle(name: string, body: Body & { readonly process?: string }): string {
+    const host = this.#kernel.hosts.find(({ spec, removed }) => spec.name === name && !removed)
+    if (!host) return "there is no such machine"
+    const processes = [...host.spec.units, ...(host.spec.kept ?? []), ...host.actors]
+    if (body.process !== undefined && !processes.some((each) => each?.name === body.process)) return `${name} has no such process`
+    this.#give(actorId(host.id, 0), body)
+    return ""
   }
 
   /** What is given has happened at once, as in a page that is paused. */

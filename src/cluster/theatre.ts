@@ -1,5 +1,5 @@
 import type { JsonObject } from "../base/json.ts"
-import { minutes, seconds } from "../base/time.ts"
+import { minutes, seconds, type Micros } from "../base/time.ts"
 import type { PlayView } from "../scenarios/view.ts"
 import type { Recording } from "../sim/recording.ts"
 import { boot, type Stage } from "./stage.ts"
@@ -9,6 +9,8 @@ import type { Topology } from "./topology.ts"
 export interface Performed {
   /** As the audience sees it when all is told. */
   readonly play: PlayView
+  /** When it ended, or was given up. */
+  readonly until: Micros
   /** Leads to any moment of it, in the page too. */
   readonly recording: Recording
 }
@@ -33,6 +35,6 @@ export class Theatre {
     stage.runUntil(() => stage.isOver, longest, look)
     const { play, recording } = stage
     if (!play) throw new Error("the director has not begun the play")
-    return { play, recording }
+    return { play, until: play.endedAt ?? stage.now, recording }
   }
 }

@@ -97,5 +97,6 @@ export function readTopology(value: Json): Topology | { readonly error: string }
   const { controlPlanes = defaultTopology.controlPlanes, etcd = controlPlanes } = given
   if (etcd > controlPlanes) return { error: `topology.etcd: ${etcd} members need as many control planes, and there are ${controlPlanes}` }
   const read = { ...defaultTopology, ...given, etcd, nodeSize: { ...defaultTopology.nodeSize, ...nodeSize } }
-  return deepFreeze(nodesPerZone === undefined ? read : { ...read, nodes: nodesPerZone * read.zones })
+  const nodes = nodesPerZone === undefined ? read.nodes : nodesPerZone * read.zones
+  return nodes > nodesMax ? { error: `topology.nodesPerZone: in ${read.zones} zones that makes ${nodes} nodes, and a cluster has ${nodesMax} at most` } : deepFreeze({ ...read, nodes })
 }

@@ -9,11 +9,11 @@ import type { Sight } from "./conditions/sight.ts"
 import { valueIn } from "./conditions/vocabulary.ts"
 import { dueCues, fire } from "./cues.ts"
 import { isDecided, last, look, untouched } from "./goals.ts"
-import { act, enter, handOf, holds, lineName, textOf, toTraffic, type Hand } from "./hand.ts"
+import { act, enter, evidenceOf, handOf, holds, lineName, textOf, toTraffic, type Hand } from "./hand.ts"
 import { isPlayInput, type PlayInput } from "./inputs.ts"
 import { countsNow, momentOf, noPlay, type DirectorState, type Performance } from "./performance.ts"
-import { inputOf } from "./script/acts.ts"
-import { readPlay } from "./script/play.ts"
+import { inputOf, touchesCluster } from "./script/acts.ts"
+import { readPlay, type Goal } from "./script/play.ts"
 import { isSet } from "./setting.ts"
 import { byHandPrefix, persist, recover } from "./trouble.ts"
 
@@ -22,6 +22,8 @@ const period = 100_000 as Micros
 /** So long it waits for what was applied, and for the first answers of traffic: then the play begins with what there is. */
 const workloadsMax = seconds(60)
 const trafficMax = seconds(15)
+/** So long it watches what comes of a cue that has no end of its own: a cluster needs about one minute to notice a silent node. */
+const aftermath = seconds(120)
 
 /**
  * Who directs a play: somebody on the laptop who sees the whole stage, does what the script says when its time comes, and judges what becomes
@@ -185,25 +187,35 @@ function judge(at: Hand): void {
     const before = performance.goals.get(goal.name) ?? untouched
     const isOpen = goal.since === undefined ? true : momentOf(performance)(goal.since) !== undefined
     if (!isOpen || isDecided(before)) continue
-    const expects = holds(at, goal.expect)
+    const expects = holds(at, goal.expect) ?? (at.sight.store ? undefined : "blind")
     const reason = expects === true ? undefined : goal.unless.find(({ when }) => holds(at, when) === true)
     const why = reason ? textOf(at, reason.say) : ""
     const after = look(goal, before, expects, context.now)
-    if (after !== before || why !== before.why) performance.goals.set(goal.name, Object.freeze({ ...after, why, evidence: isDecided(after) ? goal.expect.evidence(at.scene, valueIn(at.scene), play.fuel) : "" }))
+    if (after !== before || why !== before.why) performance.goals.set(goal.name, Object.freeze({ ...after, why, evidence: isDecided(after) ? evidenceOf(at, goal.expect) : "" }))
   }
 }
 
-/** Whether nothing is left that could decide anything: all that was to come true is decided, and the timeline is at its end. */
-function isOver({ performance, play }: Hand): boolean {
-  const comes = play.goals.filter(({ mode, within }) => mode === "Eventually" || within !== undefined)
-  return comes.length > 0 && comes.every(({ name }) => isDecided(performance.goals.get(name) ?? untouched)) && play.cues.every(({ name, moment }) => "when" in moment || performance.cues.has(name))
+/**
+ * Whether nothing is left that could decide anything: all that was to come true is decided, and the timeline is at its end. What was done only
+ * after that is given its time to break the other goals.
+ */
+function isOver({ performance, play, context }: Hand): boolean {
+  const decidedAt = ({ name }: Goal): number => performance.goals.get(name)?.decidedAt ?? Infinity
+  const settledAt = Math.max(...play.goals.filter(({ mode, within }) => mode === "Eventually" || within !== undefined).map(decidedAt))
+  if (!Number.isFinite(settledAt)) return false
+  const isGuarded = play.goals.some((goal) => decidedAt(goal) === Infinity)
+  return play.cues.every(({ name, moment, act: deed }) => {
+    const cue = performance.cues.get(name)
+    if (!cue) return "when" in moment
+    return !isGuarded || !touchesCluster(deed) || cue.at < settledAt || context.now >= (cue.recoveredAt ?? cue.recoversAt ?? cue.at + aftermath)
+  })
 }
 
 function finish(at: Hand, verdict: "Passed" | "Failed"): void {
   const { performance, play, context } = at
   for (const goal of play.goals) {
     const before = performance.goals.get(goal.name) ?? untouched
-    if (!isDecided(before)) performance.goals.set(goal.name, Object.freeze({ ...last(goal, before, holds(at, goal.expect), context.now), evidence: goal.expect.evidence(at.scene, valueIn(at.scene), play.fuel) }))
+    if (!isDecided(before)) performance.goals.set(goal.name, Object.freeze({ ...last(goal, before, holds(at, goal.expect), context.now), evidence: evidenceOf(at, goal.expect) }))
   }
   const failed = play.goals.find(({ name }) => performance.goals.get(name)?.state === "failed")
   close(at, verdict === "Passed" && !failed ? "passed" : "failed", failed?.name ?? "")
@@ -220,7 +232,7 @@ function ended(at: Hand, { run, exit, errors }: LineEnded): void {
   const { performance, play } = at
   const name = play.cues.find((cue) => lineName(performance, cue.name) === run)?.name
   const state = name === undefined ? undefined : performance.cues.get(name)
-  if (name !== undefined && state && exit !== 0) return performance.cues.set(name, Object.freeze({ ...state, problem: errors }))
+  if (name !== undefined && state && exit !== 0) return performance.cues.set(name, Object.freeze({ ...state, problem: errors || `exit code ${exit}` }))
   if (performance.act !== "manifests" || run !== lineName(performance, `manifest-${performance.applied}`)) return
   if (exit !== 0) return close(at, "broken", `${play.manifests[performance.applied]?.name}: ${errors}`)
   performance.applied++

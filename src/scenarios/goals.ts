@@ -10,6 +10,8 @@ export interface GoalState {
   readonly holdsSince: Micros | undefined
   /** Whether it has ever not held since it was opened: who mends something must have had something to mend. */
   readonly broken: boolean
+  /** Whether the expectation of an `Always` or `Never` has had a value yet. */
+  readonly judged: boolean
   readonly decidedAt: Micros | undefined
   /** Why not yet, in the author's words. */
   readonly why: string
@@ -17,10 +19,10 @@ export interface GoalState {
   readonly evidence: string
 }
 
-export const untouched: GoalState = Object.freeze({ state: "waiting", openedAt: undefined, holdsSince: undefined, broken: false, decidedAt: undefined, why: "", evidence: "" })
+export const untouched: GoalState = Object.freeze({ state: "waiting", openedAt: undefined, holdsSince: undefined, broken: false, judged: false, decidedAt: undefined, why: "", evidence: "" })
 
-/** Whether its expectation holds; undefined where nobody can tell. */
-export type Holds = boolean | undefined
+/** Whether its expectation holds; undefined where it has no value, and "blind" where that is because no member of etcd runs. */
+export type Holds = boolean | undefined | "blind"
 
 export const isDecided = ({ state }: GoalState): boolean => state === "passed" || state === "failed"
 
@@ -33,7 +35,7 @@ export function look(goal: Goal, before: GoalState, holds: Holds, now: Micros): 
   if (isDecided(state) || state.openedAt === undefined) return before
   const isOver = goal.within !== undefined && now >= plus(state.openedAt, goal.within)
   if (goal.mode === "AtEnd") return state
-  if (goal.mode !== "Eventually") return holds === (goal.mode === "Never") ? decided(state, "failed", now) : isOver ? decided(state, "passed", now) : state
+  if (goal.mode !== "Eventually") return guard(goal, state, holds, isOver, now)
   const holdsSince = holds === true ? (state.holdsSince ?? now) : undefined
   const broken = state.broken || holds !== true
   const next: GoalState = state.holdsSince === holdsSince && state.broken === broken ? state : { ...state, holdsSince, broken }
@@ -44,9 +46,16 @@ export function look(goal: Goal, before: GoalState, holds: Holds, now: Micros): 
   return isOver && !inTime ? decided(next, "failed", now) : next
 }
 
-/** The play is over: what could still have come does not come any more. */
-export function last(goal: Goal, state: GoalState, holds: Holds, now: Micros): GoalState {
-  const isPassed = goal.mode === "AtEnd" ? holds === true : goal.mode !== "Eventually"
+/** An `Always` or `Never` may wait for what it speaks of to be there. But to lose its value is a breach, and one that never had any has shown nothing. */
+function guard({ mode }: Goal, before: GoalState, holds: Holds, isOver: boolean, now: Micros): GoalState {
+  if (holds === (mode === "Never") || (holds === undefined && before.judged)) return decided(before, "failed", now)
+  const state = typeof holds === "boolean" && !before.judged ? { ...before, judged: true } : before
+  return isOver ? decided(state, state.judged ? "passed" : "failed", now) : state
+}
+
+/** The play is over: what could still have come does not come any more. An `Always` or `Never` whose time has not begun was not broken. */
+export function last({ mode }: Goal, state: GoalState, holds: Holds, now: Micros): GoalState {
+  const isPassed = mode === "AtEnd" ? holds === true : mode !== "Eventually" && (state.judged || state.state === "waiting")
   return decided(state, isPassed ? "passed" : "failed", now)
 }
 

@@ -95,5 +95,11 @@ function isNews({ uses }: Condition, before: Answer, { memory, traffic }: Perfor
   return false
 }
 
+/** What a condition compares now, "0.54 > 0.6"; or why it has no value. */
+export function evidenceOf({ scene, play }: Hand, condition: Condition): string {
+  const result = condition.run(scene, valueIn(scene), play.fuel)
+  return "error" in result ? result.error : condition.evidence(scene, valueIn(scene), play.fuel)
+}
+
 /** Words as they are now. */
 export const textOf = ({ scene, play }: Hand, words: Words): string => words.text(scene, valueIn(scene), play.fuel)

@@ -1,3 +1,4 @@
+import { formatTime, instant } from "../api/instant.ts"
 import { parseLabelSelector } from "../api/label-parser.ts"
 import type { Kind } from "../api/kind.ts"
 import type { ApiObject } from "../api/meta.ts"
@@ -6,7 +7,7 @@ import { text, textAt } from "../base/json-path.ts"
 import type { JsonObject } from "../base/json.ts"
 import type { HostId } from "../sim/types.ts"
 import { kinds } from "./conditions/objects.ts"
-import type { Machine, MachineFault, PodFault } from "./faults/fault.ts"
+import type { Fault, Machine, MachineFault, PodFault } from "./faults/fault.ts"
 import { textOf, type Hand } from "./hand.ts"
 import type { Target } from "./script/acts.ts"
 
@@ -23,16 +24,34 @@ export function machinesOf(at: Hand, cue: string, { roles, images }: Pick<Machin
   return some(at, cue, all, count, percent)
 }
 
-/** The Pods that a target means now; `chosen`: only of these, where it said how many. */
-export function podsOf(at: Hand, { part }: Pick<PodFault, "part">, target: Target, chosen: readonly string[]): readonly JsonObject[] {
+/** The Pods that a target means now, however many of them it wants. */
+export function podsOf(at: Hand, { part }: Pick<PodFault, "part">, target: Target): readonly JsonObject[] {
   const names = target.names?.map((words) => textOf(at, words))
   const zones = target.zones && at.context.machines.flatMap(({ spec }) => (target.zones?.includes(text(spec.facts["zone"])) ? [spec.name] : []))
   return selected(at, kinds.pods, part?.namespace ?? target.namespace ?? "default", part?.selector ?? target.selector ?? "")
     .map((pod) => pod as unknown as JsonObject)
     .filter((pod) => {
       const [name, node] = [textAt(pod, "metadata", "name"), textAt(pod, "spec", "nodeName")]
-      return (names?.includes(part ? node : name) ?? true) && (zones?.includes(node) ?? true) && (chosen.length === 0 || chosen.includes(name))
+      return (names?.includes(part ? node : name) ?? true) && (zones?.includes(node) ?? true)
     })
+}
+
+/** The names of chosen Pods; in the place of each that is gone or going one that was made `since` (microseconds from 1970), where there is one. */
+export function withHeirs(chosen: readonly string[], pods: readonly JsonObject[], since: number): readonly string[] {
+  const nameOf = (pod: JsonObject): string => textAt(pod, "metadata", "name")
+  const staying = pods.filter((pod) => textAt(pod, "metadata", "deletionTimestamp") === "")
+  const names = new Set(staying.map(nameOf))
+  if (chosen.every((name) => names.has(name))) return chosen
+  const heirs = staying.filter((pod) => !chosen.includes(nameOf(pod)) && textAt(pod, "metadata", "creationTimestamp") >= formatTime(instant(since))).map(nameOf)
+  return chosen.map((name) => (names.has(name) ? name : (heirs.shift() ?? name)))
+}
+
+/** The first machine or zone that a fault names and that there never was. */
+export function strangerIn(at: Hand, fault: Fault, { target, settings }: { readonly target: Target; readonly settings: unknown }): string | undefined {
+  const namesMachines = fault.hits === "machines" ? !fault.images : fault.part !== undefined
+  const { to = [] } = settings as { readonly to?: readonly string[] }
+  const named = [...(namesMachines ? (target.names ?? []).map((words) => textOf(at, words)) : []), ...(target.zones ?? []), ...to]
+  return named.find((name) => name !== "*" && !at.context.machines.some(({ spec }) => spec.name === name || spec.facts["zone"] === name))
 }
 
 /** So many of them, drawn; all where nothing is said. */

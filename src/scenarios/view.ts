@@ -3,7 +3,7 @@ import { plus, type Micros } from "../base/time.ts"
 import type { DirectorState } from "./performance.ts"
 import { isDecided, untouched, type GoalState } from "./goals.ts"
 import type { Performance, Said } from "./performance.ts"
-import type { Act } from "./script/acts.ts"
+import { touchesCluster, type Act } from "./script/acts.ts"
 import { readPlay, type Cue, type Goal, type Play } from "./script/play.ts"
 
 /** What the audience may know besides what a script tells by itself: nothing, what is told when the play is over, or all. Who goes back in time does not forget it. */
@@ -116,8 +116,8 @@ function viewCue({ cues }: Performance, { name, act }: Cue): readonly CueView[] 
 }
 
 /** Whether the audience may know of a cue: always, or when the goals are decided, or when somebody has lifted the curtain. */
-function isTold({ hides }: Performance, curtain: Curtain, { reveal, act: { type } }: Cue): boolean {
-  const isOpen = reveal === "Always" && !(hides && ["fault", "apply", "line", "traffic"].includes(type))
+function isTold({ hides }: Performance, curtain: Curtain, { reveal, act }: Cue): boolean {
+  const isOpen = reveal === "Always" && !(hides && touchesCluster(act))
   return curtain === "lifted" || isOpen || (reveal !== "Never" && curtain === "over")
 }
 

@@ -1,3 +1,4 @@
+import { readDeeds } from "../../lessons/rehearsal/deeds.ts"
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -20,6 +21,15 @@ test.each(folders)("whoever does nothing does not pass %s, who solves it does, a
   // Half an hour of a cluster's time each way: a busy machine needs a while.
   for (const outcomes of rehearse(lesson, ways, [1, 2])) expect(Object.fromEntries(ways.map(({ file }, i) => [file, outcomes[i]]))).toEqual(Object.fromEntries(ways.map(({ file }) => [file, ""])))
 }, 600_000)
+
+test("a fault or a stroke of a learner's way has its effect, or is complained of", () => {
+  const files = filesIn(join(lessons, "template"))
+  const lesson = readLesson(files)
+  if ("problems" in lesson) throw new Error(JSON.stringify(lesson.problems))
+  const ways = ["fault NodeCrash node-99", "kill node-1/kublet", "fault ZoneOutage zone-b\nrun until node('node-2').ready == 'Unknown'"].map((text) => ({ file: "way", ...readDeeds({ way: text }, "way") }))
+  expect([...rehearse(lesson, ways, [1])]).toEqual([[expect.stringContaining("there is no machine or zone node-99"), expect.stringContaining("node-1 has no such process"), ""]])
+  expect(readDeeds({ way: "fault Nonsense node-1" }, "way").problems).toMatchObject([{ line: 1, message: expect.stringMatching(/^its kind must be/) }])
+})
 
 test("a new lesson lies where it is wanted, and what is wrong with its files is told by line and field before anything is played", async () => {
   const said: string[] = []

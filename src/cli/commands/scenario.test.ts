@@ -1,5 +1,7 @@
-import { readdirSync } from "node:fs"
-import { afterEach, beforeEach, expect, it, test, vi } from "vitest"
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import { afterEach, beforeEach, expect, it, onTestFinished, test, vi } from "vitest"
 import { replay } from "../../cluster/cluster.ts"
 import { readRecorded } from "../recorded.ts"
 import { scenarioCommand } from "./scenario.ts"
@@ -53,4 +55,21 @@ it("a broken file is told by line and field, and nothing is played", async () =>
   expect(said.at(-1)).toBe("nowhere.yaml: no such file or directory")
   expect(await scenarioCommand.run(["run", pathOf("zone-loss.yaml"), "--seeds", "many"])).toBe(2)
   expect(said.at(-1)).toMatch(/--seeds: must be a whole number/)
+})
+
+function written(spec: string): string {
+  const place = mkdtempSync(join(tmpdir(), "orrery-"))
+  onTestFinished(() => rmSync(place, { recursive: true }))
+  writeFileSync(join(place, "own.yaml"), `apiVersion: orrery.dev/v1alpha1\nkind: Scenario\nmetadata: {name: own}\nspec:\n  goals: [{name: waited, expect: "elapsed > duration('5s')"}]\n  ${spec}\n`)
+  return join(place, "own.yaml")
+}
+
+it("a cue whose command fails is told by its line, also a hidden one", async () => {
+  await scenarioCommand.run(["run", written("timeline: [{name: typo, at: 1s, reveal: Never, do: {delete: deployment/wbe}}]")])
+  expect(said).toContainEqual(expect.stringMatching(/own\.yaml:6:\d+: spec\.timeline\[0\]: .*"wbe" not found$/))
+})
+
+it("zones do not make a cluster larger than any can be", async () => {
+  expect(await scenarioCommand.run(["run", written("cluster: {zones: 2, nodesPerZone: 2501}")])).toBe(2)
+  expect(said).toEqual([expect.stringContaining("5002 nodes")])
 })

@@ -7,7 +7,7 @@ import { listAt, text } from "../../base/json-path.ts"
 import type { Micros } from "../../base/time.ts"
 import { encodeLink } from "../../bridge/link.ts"
 import { savedAt } from "../../cluster/recording/saved-at.ts"
-import { problemText, readScenario, readSolution, type Scenario } from "../../cluster/scenario-file.ts"
+import { problemsOfCue, problemText, readScenario, readSolution, type Scenario } from "../../cluster/scenario-file.ts"
 import { Theatre, type Performed } from "../../cluster/theatre.ts"
 import type { Saved } from "../../sim/recording.ts"
 import type { Command } from "../command.ts"
@@ -102,11 +102,13 @@ interface Verdict {
   readonly seconds: number
   readonly goals: readonly { readonly name: string; readonly state: string; readonly atSeconds: number | undefined; readonly evidence: string; readonly why: string }[]
   readonly why: string
+  /** Of cues that could not be done. */
+  readonly problems?: readonly string[]
   /** Opens the page at the moment to look at. */
   readonly link?: string
 }
 
-async function play({ file, seeds, from, json, record }: Asked, { scenario, script }: Opened): Promise<number> {
+async function play({ file, solution, seeds, from, json, record }: Asked, { scenario, script }: Opened): Promise<number> {
   const theatre = new Theatre(scenario.topology)
   const first = from ?? scenario.seed
   const verdicts: Verdict[] = []
@@ -117,8 +119,10 @@ async function play({ file, seeds, from, json, record }: Asked, { scenario, scri
     const isFirstFailure = verdict.verdict !== "passed" && verdicts.every((each) => each.verdict === "passed")
     const saved = savedOf(performed)
     const link = verdict.verdict === "passed" ? undefined : await encodeLink({ saved, view: { plays: true } })
-    verdicts.push({ ...verdict, ...(link?.ok ? { link: `#${link.value}` } : {}) })
+    const problems = cueProblems(performed, solution === undefined ? [file] : [file, solution])
+    verdicts.push({ ...verdict, ...(problems.length > 0 ? { problems } : {}), ...(link?.ok ? { link: `#${link.value}` } : {}) })
     if (!json) console.log(lineOf(verdict))
+    if (!json) for (const problem of problems) console.error(`  ${problem}`)
     if (isFirstFailure && record !== undefined) writeFileSync(record, JSON.stringify(saved))
     if (isFirstFailure && !json) console.log(link?.ok ? `  look: open the page with #${link.value}` : `  look: give --record FILE and open that in the page (${link?.error})`)
   }
@@ -128,22 +132,26 @@ async function play({ file, seeds, from, json, record }: Asked, { scenario, scri
   return verdicts.some(({ verdict }) => verdict === "broken") ? 2 : passed === seeds ? 0 : 1
 }
 
-function verdictOf(seed: number, { play }: Performed): Verdict {
-  const { status, points, pointsMax, startedAt, endedAt, begunAt, goals, why } = play
+/** What cues complained of, each with its place in the one of these files that has it. */
+const cueProblems = ({ play: { cues } }: Performed, files: readonly string[]): readonly string[] =>
+  cues.filter(({ problem }) => problem !== "").flatMap(({ name, problem }) => files.flatMap((file) => problemsOfCue(textOf(file), name, problem.trim()).map((each) => problemText(file, each))))
+
+function verdictOf(seed: number, { play, until }: Performed): Verdict {
+  const { status, points, pointsMax, startedAt, begunAt, goals, why } = play
   const began = startedAt ?? begunAt
   const told = goals.map(({ name, state, decidedAt, evidence, why: reason }) => ({ name, state, atSeconds: decidedAt === undefined ? undefined : (decidedAt - began) / 1e6, evidence, why: reason }))
   const failed = told.find(({ state }) => state === "failed")
   const reason = failed ? `${failed.name}: ${failed.why || failed.evidence}` : status === "playing" ? "not decided in an hour" : why
-  return { seed, verdict: status === "playing" ? "failed" : status, points, pointsMax, seconds: ((endedAt ?? began) - began) / 1e6, goals: told, why: reason }
+  return { seed, verdict: status === "playing" ? "failed" : status, points, pointsMax, seconds: (until - began) / 1e6, goals: told, why: reason }
 }
 
 const lineOf = ({ seed, verdict, points, pointsMax, seconds, why }: Verdict): string =>
   `${String(seed).padEnd(11)}${verdict.padEnd(9)}${`${points}/${pointsMax}`.padEnd(9)}${formatDuration((Math.round(seconds) * 1e6) as Micros).padEnd(10)}${why.replaceAll(/\s+/g, " ")}`.trimEnd()
 
 /** The history up to the moment to look at: where the first goal failed, or the end. */
-function savedOf({ play: { goals, endedAt, begunAt }, recording }: Performed): Saved {
+function savedOf({ play: { goals }, until, recording }: Performed): Saved {
   const failures = goals.flatMap(({ state, decidedAt }) => (state === "failed" && decidedAt !== undefined ? [decidedAt] : []))
-  return savedAt(recording, Math.max(recording.inputs.at(-1)?.at ?? 0, Math.min(...failures, endedAt ?? begunAt)) as Micros)
+  return savedAt(recording, Math.max(recording.inputs.at(-1)?.at ?? 0, Math.min(...failures, until)) as Micros)
 }
 
 function complain(problems: readonly string[]): number {

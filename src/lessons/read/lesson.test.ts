@@ -203,3 +203,9 @@ test("a lesson is read in the language that was asked for, where it is there in 
   expect(readLesson(files, "fr")).toMatchObject({ title: "The node that stopped calling home" })
   expect(readLesson(files, "fr")).not.toHaveProperty("language")
 })
+
+test("a directive without words need not be closed before the next one", () => {
+  const read = (text: string): unknown => readLesson({ "lesson.md": `---\n${head}---${text}`, "scenario.yaml": scenario })
+  expect(read(body.replace("Watch its ring.\n:::\n", ""))).toEqual(read(body.replace("Watch its ring.\n", "")))
+  expect(read(body.replace("ring.\n:::\n", "ring.\n"))).toMatchObject({ problems: [{ message: expect.stringContaining("is not closed yet") }] })
+})

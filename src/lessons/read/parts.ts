@@ -8,13 +8,16 @@ import type { Complain } from "./words.ts"
 /** The longest lesson. */
 const charactersMax = 40_000
 
+/** A directive without words, right before the next one, need not be closed: with a colon less it is one of a single line. */
+const wordless = /^:(?=::(?:mark|run|check|spotlight)\{.*\}\s*\n:::\w)/gm
+
 /** The head, and the body on the lines on which it stands in the file; undefined where they can't be read at all. */
 export function partsOf(text: string, complain: Complain): { readonly head: string; readonly body: string } | undefined {
   if (text.trim() === "") return complain(1, "there is no such file, or nothing in it")
   if (text.length > charactersMax) return complain(1, `a lesson has ${charactersMax} characters at most`)
   const [whole, head = ""] = /^---[ \t]*\r?\n(.*?\n)---[ \t]*(?=\r?\n|$)/s.exec(text) ?? []
   if (whole === undefined) return complain(1, "a lesson begins with its head, between two lines of ---")
-  const body = "\n".repeat(whole.split("\n").length - 1) + text.slice(whole.length)
+  const body = "\n".repeat(whole.split("\n").length - 1) + text.slice(whole.length).replace(wordless, "")
   const why = whyNotRead(body)
   return why ? complain(why.line, why.message) : { head, body }
 }

@@ -19,13 +19,13 @@ export function readScript(files: Files, file: string, { head, lineOf }: HeadRea
   const spec = head.scenario === undefined ? {} : readSpec(files)
   if (isWrong(spec)) return spec
   const goals = goalsOf(head)
-  const { cluster: _, seed: __, goals: more = [], ...rest } = spec
+  const { cluster: _, seed: __, goals: more = [], manifests = [], ...rest } = spec
   const start = Object.keys(files).filter((name) => /^start\/[^/]+\.ya?ml$/.test(name)).toSorted()
   const script = {
     ...rest,
     title: head.title,
     marks: steps.flatMap((step) => (step.type === "mark" ? [step.id] : [])),
-    manifests: start.map((name) => ({ name, text: files[name] ?? "" })),
+    manifests: [...(manifests as readonly Json[]), ...start.map((name) => ({ name, text: files[name] ?? "" }))],
     goals: [...goals.map(goalText), ...(more as readonly Json[])],
   }
   const read = readPlay(script)

@@ -1,5 +1,7 @@
 import { parseDuration } from "../../base/duration.ts"
+import type { JsonObject } from "../../base/json.ts"
 import type { Micros } from "../../base/time.ts"
+import { readPlay } from "../../scenarios/script/play.ts"
 import type { Files, Problem } from "../contract.ts"
 
 /** One line of a file that plays a learner: solve.txt, wrong-too-many.txt. */
@@ -11,13 +13,19 @@ export type Deed = { readonly line: number; readonly text: string } & (
   | { readonly type: "until"; readonly expression: string }
   | { readonly type: "rewind"; readonly mark: string }
   | { readonly type: "machine"; readonly action: "crash" | "restart" | "hang" | "resume" | "kill" | "stop" | "start"; readonly host: string; readonly process: string }
-  | { readonly type: "fault"; readonly kind: string; readonly target: string }
+  | { readonly type: "fault"; readonly fault: JsonObject }
   | { readonly type: "expect"; readonly message: string }
 )
 
 type Read = (rest: string, files: Files) => object | { readonly error: string }
 
 const needs = (what: string): { readonly error: string } => ({ error: `needs ${what}` })
+
+/** "app=web" is a selector, "zone-b" a zone; all else is a name. */
+function targetOf(word: string): JsonObject {
+  if (word === "") return {}
+  return word.includes("=") ? { selector: word } : /^zone-[a-z]$/.test(word) ? { zones: [word] } : { names: [word] }
+}
 
 /** Every word with which a line may begin. */
 const words: Readonly<Record<string, Read>> = {
@@ -35,7 +43,9 @@ const words: Readonly<Record<string, Read>> = {
   rewind: (mark) => (mark === "" ? needs("a mark") : { type: "rewind", mark }),
   fault(rest) {
     const [kind = "", target = ""] = rest.split(/\s+/)
-    return target === "" ? needs("a kind of fault and a machine: NodeCrash node-2") : { type: "fault", kind, target }
+    const fault = { kind, target: targetOf(target) }
+    const read = readPlay({ timeline: [{ name: "fault", at: "0s", fault }] })
+    return "play" in read ? { type: "fault", fault } : { error: read.problems.map(({ path, message }) => `its ${path.split(".").at(-1)} ${message}`).join("; ") }
   },
   "expect-message": (message) => (message === "" ? needs("what is to be said") : { type: "expect", message }),
   ...Object.fromEntries(

@@ -1,6 +1,9 @@
 import { unreachable } from "../../base/assert.ts"
-import { minutes } from "../../base/time.ts"
+import type { JsonObject } from "../../base/json.ts"
+import { minutes, seconds } from "../../base/time.ts"
 import type { Stage } from "../../cluster/stage.ts"
+import { byHandPrefix } from "../../scenarios/trouble.ts"
+import type { CueView } from "../../scenarios/view.ts"
 import type { Lesson } from "../contract.ts"
 import { begin, guess, leave, told, waiting, type Effect, type Walk, type Walked } from "../walk.ts"
 import type { Deed } from "./deeds.ts"
@@ -71,16 +74,24 @@ export class Learner {
       }
       case "machine": {
         const type = deed.process === "" ? `host/${deed.action}` : `process/${deed.action}`
-        return this.#stage.handle(deed.host, deed.process === "" ? { type } : ({ type, process: deed.process } as { type: string })) ? "" : "there is no such machine"
+        return this.#stage.handle(deed.host, deed.process === "" ? { type } : { type, process: deed.process })
       }
       case "fault":
-        this.#stage.tell({ type: "play/fault", fault: { kind: deed.kind, target: { names: [deed.target] } } })
-        return ""
+        return this.#bringOn(deed.fault)
       case "expect":
         return this.whyNot.includes(deed.message) ? "" : `what is said is ${JSON.stringify(this.whyNot)}`
       default:
         return unreachable(deed)
     }
+  }
+
+  /** Lets a fault begin; gives why it does not, or "". */
+  #bringOn(fault: JsonObject): string {
+    const byHand = (): readonly CueView[] => this.#stage.play?.cues.filter(({ name }) => name.startsWith(byHandPrefix)) ?? []
+    const before = byHand().length
+    this.#stage.tell({ type: "play/fault", fault })
+    this.#stage.runUntil(() => byHand().length > before, seconds(1))
+    return byHand()[before]?.problem ?? "it does not begin"
   }
 
   /** Goes through what waits for no deed: guesses, watches, reads; a goal that is reached is behind. */

@@ -2,7 +2,8 @@ import { instant, parseInstant } from "../../api/instant.ts"
 import type { Kind } from "../../api/kind.ts"
 import { builtinRegistry, pod as podKind } from "../../api/kinds/index.ts"
 import type { Pod } from "../../api/kinds/pod/types.ts"
-import type { ApiObject } from "../../api/meta.ts"
+import { fieldsOf, type ApiObject } from "../../api/meta.ts"
+import { definitionAt, definitionOf } from "../../api/schema/definition.ts"
 import { assert } from "../../base/assert.ts"
 import type { RecordType, Value } from "../../base/cel/types.ts"
 import { listOf } from "../../base/cel/types.ts"
@@ -30,6 +31,16 @@ const statusColumn = podKind.columns.find(({ name }) => name === "Status")
 const condition = (object: JsonObject, type: string): string => textAt(listAt(object, "status", "conditions").find((each) => each["type"] === type), "status")
 
 const ageOf = (time: string, now: number): number => Math.max(0, now - (parseInstant(time) ?? now))
+
+/** An object with the counts that its status leaves out at 0, as a typed client reads it: a Deployment without ready Pods has `readyReplicas` 0. */
+export const withZeros = derived((object: ApiObject): JsonObject => {
+  const fields = fieldsOf(object) as JsonObject
+  const schema = builtinRegistry.byKind(object.apiVersion, object.kind)?.schema
+  const type = schema ? definitionOf(schema).fields.get("status")?.type : undefined
+  if (type?.is !== "ref") return fields
+  const counts = [...definitionAt(type.number).fields.values()].filter(({ writing, type: { is } }) => writing === "said" && (is === "int32" || is === "int64"))
+  return { ...fields, status: { ...Object.fromEntries(counts.map(({ name }) => [name, 0])), ...(fields["status"] as JsonObject | undefined) } }
+})
 
 export const podFacts: Facts = {
   type: { name: "pod", fields: { name: "string", node: "string", phase: "string", ready: "bool", terminating: "bool", restarts: "int", ip: "string", reason: "string", object: "any" } },

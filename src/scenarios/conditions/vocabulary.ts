@@ -13,7 +13,7 @@ import { leaseDurationSeconds as leaderLeaseSeconds } from "../../client/leader-
 import { monitorGrace } from "../../controllers/node-health.ts"
 import { backoffMax } from "../../node/backoff.ts"
 import { leaseDurationSeconds as nodeLeaseSeconds } from "../../node/lease-loop.ts"
-import { endpointsOf, endpointsType, eventFacts, kinds, leaseFacts, nodeFacts, podFacts } from "./objects.ts"
+import { endpointsOf, endpointsType, eventFacts, kinds, leaseFacts, nodeFacts, podFacts, withZeros } from "./objects.ts"
 import type { Scene } from "./scene.ts"
 import type { StoreSight } from "./sight.ts"
 
@@ -71,7 +71,7 @@ const functions: Vocabulary<Scene>["functions"] = {
     takes: ["string", "string", "string"], optional: 1, gives: "any",
     run: stored((store, _, kind = "", name = "", namespace) => {
       const object = found(store, kind, name, namespace)
-      return object === undefined ? new NoValue(`there is no ${kind} ${name}`) : object instanceof NoValue ? object : json(object)
+      return object === undefined ? new NoValue(`there is no ${kind} ${name}`) : object instanceof NoValue ? object : withZeros(object)
     }),
   },
   exists: {

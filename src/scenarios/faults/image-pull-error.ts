@@ -12,5 +12,5 @@ export const imagePullError: MachineFault = {
   end: (stage) => withhold(stage, "registry/restore"),
 }
 
-/** To the registry's only process. */
-const withhold = ({ machines, names }: Stage, type: "registry/withhold" | "registry/restore"): readonly Deed[] => machines.map(({ id }) => ({ to: actorId(id, 1), body: { type, images: names } as Body }))
+/** To the registry's only process, an image at a time: another fault may still withhold some of them. */
+const withhold = ({ machines, names }: Stage, type: "registry/withhold" | "registry/restore"): readonly Deed[] => machines.flatMap(({ id }) => names.map((name) => ({ to: actorId(id, 1), body: { type, images: [name] } as Body })))

@@ -16,6 +16,9 @@ export type Act =
   | { readonly type: "focus"; readonly on: readonly Words[] }
   | { readonly type: "pause" }
 
+/** Whether it is done to the cluster, and not only shown to the audience. */
+export const touchesCluster = ({ type }: Act): boolean => type === "fault" || type === "apply" || type === "line" || type === "traffic"
+
 /** What a fault is to hit, of all that it could. */
 export interface Target extends Omit<TargetText, "names"> {
   readonly names?: readonly Words[]
