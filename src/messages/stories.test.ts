@@ -33,7 +33,7 @@ describe("why", () => {
           90.0  The ReplicaSet controller noticed: web-w5kwjmnsxk is to have 3 Pods and has 2. Nobody told it to make a new one: it looked, and makes one.
           90.0  Pod web-w5kwjmnsxk-9wzql is to go, within 30 s.
           90.0  You ran kubectl delete pod web-w5kwjmnsxk-9wzql
-      Why is it there?
+      Why on this node?
           90.0  The scheduler chose: node-1 for web-w5kwjmnsxk-8m6tr.
           90.0  The scheduler looked at the nodes for default/web-w5kwjmnsxk-8m6tr, attempt 1: 3 fit, 1 do not. It chose node-1.
           90.0  Pod web-w5kwjmnsxk-8m6tr is wanted now.
@@ -63,7 +63,7 @@ describe("why", () => {
           60.0  The Deployment controller found no ReplicaSet for the present template of web: it makes web-d6fxstg9dr, revision 1, with 1 of its Pods to begin with.
           60.0  Deployment web was made.
           60.0  You ran kubectl apply -f -
-      Why is it there?
+      Why on this node?
           60.1  The scheduler chose: node-2 for web-d6fxstg9dr-tjmf2.
           60.1  The scheduler looked at the nodes for default/web-d6fxstg9dr-tjmf2, attempt 1: 1 fit, 3 do not. It chose node-2.
           60.1  Pod web-d6fxstg9dr-tjmf2 is wanted now.
@@ -179,7 +179,7 @@ describe("why", () => {
           60.0  The Deployment controller found no ReplicaSet for the present template of web: it makes web-tp472hj48j, revision 1, with 1 of its Pods to begin with.
           60.0  Deployment web was made.
           60.0  You ran kubectl apply -f -
-      Why is it there?
+      Why on this node?
           60.1  The scheduler chose: node-2 for web-tp472hj48j-tjmf2.
           60.1  The scheduler looked at the nodes for default/web-tp472hj48j-tjmf2, attempt 1: 3 fit, 1 do not. It chose node-2.
           60.1  Pod web-tp472hj48j-tjmf2 is wanted now.
@@ -209,7 +209,7 @@ describe("why", () => {
           60.0  The Deployment controller found no ReplicaSet for the present template of web: it makes web-ggl9rk9tdp, revision 1, with 1 of its Pods to begin with.
           60.0  Deployment web was made.
           60.0  You ran kubectl apply -f -
-      Why is it there?
+      Why on this node?
           60.1  The scheduler chose: node-2 for web-ggl9rk9tdp-tjmf2.
           60.1  The scheduler looked at the nodes for default/web-ggl9rk9tdp-tjmf2, attempt 1: 3 fit, 1 do not. It chose node-2.
           60.1  Pod web-ggl9rk9tdp-tjmf2 is wanted now.
@@ -245,7 +245,7 @@ describe("why", () => {
           90.0  The ReplicaSet controller noticed: web-rpz8bldv8r is to have 1 Pod and has none. It makes 1.
           90.0  The Deployment controller: wants 1 Pod of web-rpz8bldv8r, 0 before.
           90.0  The Deployment controller found no ReplicaSet for the present template of web: it makes web-rpz8bldv8r, revision 2, with 1 of its Pods to begin with.
-          90.0  Deployment web is to be another from now on.
+          90.0  Deployment web was given a new spec.
           90.0  You ran kubectl set image deployment/web web=ngnix:1.28
       What is it waiting for?
         The rollout of web made no progress for 30 s, its deadline (ProgressDeadlineExceeded). The controller keeps trying.

@@ -2,7 +2,7 @@
 export const storyTitles = {
   going: "Why does it go?",
   state: "Why is it as it is?",
-  placed: "Why is it there?",
+  placed: "Why on this node?",
   here: "Why is it here?",
   condition: "How did that come about?",
   event: "What led to this?",
@@ -14,7 +14,7 @@ export const storyTitles = {
 export const storyLines = {
   "why/made": "{{kind}} {{name}} was made.",
   "why/changed": "{{kind}} {{name}} was changed.",
-  "why/asked": "{{kind}} {{name}} is to be another from now on.",
+  "why/asked": "{{kind}} {{name}} was given a new spec.",
   "why/placed": "{{kind}} {{name}} was given a node.",
   "why/going": "{{kind}} {{name}} is to go.",
   "why/gone": "{{kind}} {{name}} is gone.",
