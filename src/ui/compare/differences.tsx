@@ -6,7 +6,7 @@ import { useText } from "../text.ts"
 /** More are found by searching. */
 const shownMax = 200
 
-/** The objects and fields that differ between two branches, to be searched; each opens its object. */
+/** The objects and fields that differ between two branches, from the other one to the one that is shown, to be searched; each opens its object. */
 export function Differences({ compared: { differences, more }, names }: { readonly compared: Compared; readonly names: readonly [string, string] }) {
   const t = useText()
   const [search, setSearch] = useState("")
@@ -46,9 +46,9 @@ function Row({ difference: { key, kind, only, fields }, names }: { readonly diff
       {fields.map(({ path, first, second }) => (
         <div key={path} className="pl-3 font-mono text-tiny leading-[17px] break-words">
           <span className="text-muted">{path}: </span>
-          <Value text={first} />
-          <span className="text-muted"> → </span>
           <Value text={second} />
+          <span className="text-muted"> → </span>
+          <Value text={first} />
         </div>
       ))}
     </li>

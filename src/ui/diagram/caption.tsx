@@ -26,7 +26,7 @@ export function Caption() {
   )
 }
 
-/** The same in one line for small screens, while their one tab tells something else. */
+/** The same in a strip for small screens, while their one tab tells something else. */
 export function CaptionStrip() {
   const line = useCaption()
   const hinted = useHinted()
@@ -34,8 +34,8 @@ export function CaptionStrip() {
   if (hinted) return <Hint className="w-full border-t border-line bg-surface py-1 pr-1 pl-2" />
   if (!line || told) return null
   return (
-    <p key={line.id} data-testid="caption-strip" className="appear shrink-0 truncate border-t border-line bg-surface px-2 py-1 text-small">
-      <Words line={line} />
+    <p key={line.id} data-testid="caption-strip" className="appear shrink-0 border-t border-line bg-surface px-2 py-1 text-small">
+      <span className="line-clamp-1 max-[560px]:line-clamp-2 max-[560px]:min-h-[2lh]"><Words line={line} /></span>
     </p>
   )
 }

@@ -19,17 +19,24 @@ const contents: Readonly<Record<Tab, ComponentType>> = {
   lesson: LessonTab, details: Panel, editor: Editor, objects: Explorer, events: EventLines, terminal: Terminal, compare: Compare, traffic: TrafficTab, outline: Outline,
 }
 
+/** On a phone there are more tabs than room. (`scrollIntoView` would move the page around an embed, too.) */
+function comeIntoView(tab: HTMLElement | null): void {
+  const row = tab?.closest("[data-tabs]")
+  if (tab && row) row.scrollLeft = tab.offsetLeft + tab.offsetWidth - row.clientWidth
+}
+
 /** One of several views at a time: beside the diagram, below it, or all of them on a small screen. */
 export function Dock({ as, tabs }: { readonly as: "panel" | "dock" | "sheet"; readonly tabs: readonly Tab[] }) {
   const t = useText()
   const tab = useSettings((state) => state[as])
   return (
     <Tabs.Root value={tab} onValueChange={(value) => settings.setState({ [as]: value as Tab })} className="flex h-full flex-col bg-surface">
-      <div className="flex h-8 shrink-0 items-center overflow-x-auto border-b border-line px-1.5 [scrollbar-width:none] compact:h-7">
+      <div className="relative flex h-8 shrink-0 items-center overflow-x-auto border-b border-line px-1.5 [scrollbar-width:none] compact:h-7" data-tabs>
         <Tabs.List aria-label={t("dock>tabs")} className="flex h-full gap-0.5">
           {tabs.map((each) => (
             <Tabs.Trigger
               key={each}
+              ref={each === tab ? comeIntoView : undefined}
               value={each}
               data-testid={`tab-${each}`}
               // Who opens a terminal is going to type.

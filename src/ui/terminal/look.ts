@@ -1,9 +1,9 @@
 import type { ITheme } from "@xterm/xterm"
 
 /** Colours of the page for the screen. What colours its own output gets hues that can be read here. */
-export function themeOf(element: HTMLElement): ITheme {
-  const probe = element.ownerDocument.createElement("span")
-  element.append(probe)
+export function terminalTheme(): ITheme {
+  const probe = document.createElement("span")
+  document.body.append(probe)
   const colour = (name: string): string => {
     probe.style.color = `var(--${name})`
     return getComputedStyle(probe).color

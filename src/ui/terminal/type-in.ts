@@ -1,10 +1,12 @@
 import { sessionOf } from "./sessions.ts"
 import { openTerminal, places } from "./tabs.ts"
 
-/** Types a text into the shell that the reader left last, who reads it there and enters it. Lines before the last one are entered. */
+/** Types a text into the shell that the reader left last, in the place of what stood on its line: to be read there, and entered. Lines before the last one are entered. */
 export function typeInTerminal(text: string): void {
   openTerminal()
   const { places: all, shown } = places.getState()
   const place = all.find(({ id }) => id === shown)
-  if (place) sessionOf(place).press(`\u001b[200~${text.trimEnd()}\u001b[201~`)
+  if (!place) return
+  sessionOf(place).write("", 0)
+  sessionOf(place).press(`\u001b[200~${text.trimEnd()}\u001b[201~`)
 }

@@ -6,7 +6,7 @@ import "@xterm/xterm/css/xterm.css"
 import { onColours } from "../theme.ts"
 import { visit } from "../visit.ts"
 import { linksIn, type Link, type Names } from "./links.ts"
-import { themeOf } from "./look.ts"
+import { terminalTheme } from "./look.ts"
 import { pasteMax, type Session } from "./session.ts"
 import { textWidth } from "./width.ts"
 import { widths } from "./width-of-screen.ts"
@@ -48,7 +48,7 @@ export class XtermScreen {
     this.element.className = "size-full"
     document.body.append(this.element)
     this.#terminal = new Terminal({
-      allowProposedApi: true, convertEol: true, fontFamily: font, fontSize: 12, lineHeight: 1.35, scrollback, macOptionIsMeta: true, minimumContrastRatio: 4.5, screenReaderMode: reads, theme: themeOf(this.element),
+      allowProposedApi: true, convertEol: true, fontFamily: font, fontSize: 12, lineHeight: 1.35, scrollback, macOptionIsMeta: true, minimumContrastRatio: 4.5, screenReaderMode: reads, theme: terminalTheme(),
     })
     this.#terminal.unicode.register(widths)
     this.#terminal.unicode.activeVersion = widths.version
@@ -60,7 +60,7 @@ export class XtermScreen {
     this.element.addEventListener("paste", (event) => this.#pastes(event), { capture: true })
     this.#terminal.onData((data) => session.press(data))
     this.#sizes.observe(this.element)
-    this.#endColours = onColours(() => (this.#terminal.options.theme = themeOf(this.element)))
+    this.#endColours = onColours(() => (this.#terminal.options.theme = terminalTheme()))
     session.attach({ columns: this.#terminal.cols, rows: this.#terminal.rows, write: (data) => this.#terminal.write(data) })
   }
 

@@ -29,14 +29,14 @@ export function HistoryBanner() {
   return (
     <section
       aria-label={t("time>history")}
-      className="flex shrink-0 items-center justify-center gap-2 bg-accent px-2 py-1 text-on-accent compact:gap-1.5 compact:py-0.5 compact:text-small"
+      className="@container flex shrink-0 items-center justify-center gap-2 bg-accent px-2 py-1 text-on-accent compact:gap-1.5 compact:py-0.5 compact:text-small"
       title={t("time>lookHint")}
       data-testid="history"
     >
       <HistoryIcon size={15} aria-hidden="true" className="shrink-0" />
-      <p className="min-w-0 font-medium max-[560px]:hidden">{taught ? t("lesson>rewound", { time: clock }) : t("time>look", { clock, ago })}</p>
-      <p className="min-w-0 font-medium min-[561px]:hidden">{t("time>lookShort", { clock, ago })}</p>
-      <button type="button" className={`ml-2 inline-flex shrink-0 items-center gap-1.5 rounded max-[560px]:ml-auto px-2.5 py-1 font-medium compact:ml-0 compact:px-2 compact:py-0.5 ${taught ? quiet : "bg-on-accent text-accent hover:brightness-95"}`} onClick={toPresent} data-testid="to-present">
+      <p className="min-w-0 font-medium @max-[560px]:hidden">{taught ? t("lesson>rewound", { time: clock }) : t("time>look", { clock, ago })}</p>
+      <p className="min-w-0 font-medium @min-[560px]:hidden">{t("time>lookShort", { clock, ago })}</p>
+      <button type="button" className={`ml-2 inline-flex shrink-0 items-center gap-1.5 rounded @max-[560px]:ml-auto px-2.5 py-1 font-medium compact:ml-0 compact:px-2 compact:py-0.5 ${taught ? quiet : "bg-on-accent text-accent hover:brightness-95"}`} onClick={toPresent} data-testid="to-present">
         <SkipForward size={14} aria-hidden="true" className="max-[760px]:hidden" />
         <span className="max-[760px]:hidden">{t("time>backToPresent")}</span>
         <span className="min-[761px]:hidden">{t("time>backShort")}</span>
