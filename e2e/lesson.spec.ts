@@ -45,3 +45,28 @@ test("a lesson by keyboard alone: found, guessed, watched, explained from this v
   await page.getByTestId("elsewhere").getByRole("button", { name: "Back to the lesson's cluster" }).click()
   await expect(page.getByTestId("leave-out")).toBeEnabled()
 })
+
+test("a long value from the run leaves a lesson as wide as its pane", async ({ page }) => {
+  await page.goto("/?lesson=who-lands-where")
+  await page.getByTestId("leave-out").click()
+  await page.getByTestId("ahead").click()
+  const text = page.getByTestId("lesson-text")
+  await expect(text).toContainText("Insufficient cpu")
+  expect(await text.evaluate(({ scrollWidth }) => scrollWidth)).toBeLessThanOrEqual((await page.getByTestId("lesson-pane").boundingBox())?.width ?? 0)
+})
+
+test("a missed goal says why, and the clock stands still while its reader edits", async ({ page }) => {
+  await page.goto("/?lesson=silent-node")
+  for (const id of ["leave-out", "ahead", "leave-out", "ahead"]) await page.getByTestId(id).click()
+  await expect(page.getByTestId("why-not")).toContainText("A Pod is still bound")
+  await page.getByTestId("rewind-before").click()
+  await expect(page.getByTestId("history")).toBeVisible()
+  // Pressed twice, it is typed once.
+  for (let i = 0; i < 2; i++) await page.getByRole("button", { name: "Type it into the terminal" }).click()
+  await page.getByRole("textbox", { name: "Shell on laptop" }).press("Enter")
+  const save = page.getByRole("button", { name: /^Save/ })
+  await expect(save).toBeVisible()
+  await expect(page.getByTestId("go-on")).toBeVisible()
+  await save.click()
+  await expect(page.getByTestId("play")).toHaveAccessibleName("Pause")
+})

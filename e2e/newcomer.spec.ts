@@ -44,6 +44,19 @@ test("a newcomer is rid of the guide with one click, takes it up again, deletes 
   await expect(page.getByTestId("play")).toHaveAccessibleName("Pause")
 })
 
+test("who undoes the first deed meets the crash all the same", async ({ page }) => {
+  await page.goto("/")
+  await page.getByTestId("wish").click()
+  await page.getByTestId("choice-a").check()
+  await page.keyboard.press("Enter")
+  await expect(page.getByTestId("mark-before")).toBeVisible()
+  await page.keyboard.press("z")
+  await expect(page.getByText(/^before delete pod/).first()).toBeVisible()
+  await expect(page.getByTestId("mark-before")).toBeVisible()
+  await page.getByTestId("ahead").click()
+  await expect(page.getByTestId("lesson-text")).toContainText(/some visitors got no answer: [1-9]/)
+})
+
 test("a wish that could not be granted is asked once more", async ({ page }) => {
   await page.goto("/")
   const wish = page.getByTestId("wish")

@@ -280,8 +280,9 @@ export class Session {
     const timeline = this.#past.timeline(this.#around.wallMillis())
     const play = this.#past.play()
     const reached = this.#timing.awaits ? undefined : this.#past.company?.playbill.reached()
-    if (reached) this.#around.answer(reached)
     this.#around.answer({ type: "frame", now, ...this.#timing.shown, eventsHandled, branch: branch.id, end, timeline, hosts, ...changed, gone: allGone, objects, hops, traffic, play, ...this.#past.journal.take() })
+    // After the frame: whoever waited for it reads the clock.
+    if (reached) this.#around.answer(reached)
   }
 
   /** Takes what was printed in this shard, where the control plane and the laptop live; of the others a frame tells. */

@@ -61,7 +61,7 @@ export function writeScenario(saved: Saved, begunAt: Micros = headStart): Writte
   const topology = topologyOf(saved) ?? defaultTopology
   const story = new Story(startedAt, hostsOf(topology), staged?.script ?? {})
   for (const input of inputsUntil(saved)) if (input.at > startedAt) story.add(input)
-  const { title = "What happened", description, manifests, timeline: _, goals, stopWhen, ...rest } = story.script
+  const { title = "What happened", description, manifests, timeline: _, lesson: __, goals, stopWhen, ...rest } = story.script
   const end = { when: `elapsed > duration('${formatDuration(wholeMillis(saved.now - startedAt))}')`, verdict: "Passed" }
   const cluster = Object.fromEntries(Object.entries(topology).filter(([key, value]) => !equalJson(value as Json, defaultTopology[key as keyof Topology] as Json)))
   const spec = {

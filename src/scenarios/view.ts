@@ -13,6 +13,8 @@ export type Curtain = "down" | "over" | "lifted"
 export interface PlayView {
   /** Plays of this world are counted. */
   readonly number: number
+  /** Then its goals mean little without the words around them. */
+  readonly isOfLesson: boolean
   readonly title: string
   readonly description: string
   /** `setting`: its clock has not begun yet. `broken`: it can't be played, and `why` says why. */
@@ -90,7 +92,7 @@ function viewOf(performance: Performance, play: typeof nothing, now: Micros, cur
   const passed = goals.filter(({ state }) => state === "passed")
   const sum = (list: readonly { readonly points: number }[]): number => list.reduce((total, { points }) => total + points, 0)
   return {
-    number, title: play.title, description: play.description, status: act === "manifests" || act === "workloads" || act === "traffic" ? "setting" : act, why, begunAt, startedAt, endedAt,
+    number, isOfLesson: "lesson" in performance.script, title: play.title, description: play.description, status: act === "manifests" || act === "workloads" || act === "traffic" ? "setting" : act, why, begunAt, startedAt, endedAt,
     params: Object.fromEntries(Object.entries(params).filter(([name]) => !play.cues.some((cue) => mentions(cue, name) && !told.includes(cue)))),
     marks: [...marks.entries()].map(([name, at]) => ({ name, at })),
     answers: Object.fromEntries(answers.entries()),

@@ -23,6 +23,7 @@ export function readScript(files: Files, file: string, { head, lineOf }: HeadRea
   const start = Object.keys(files).filter((name) => /^start\/[^/]+\.ya?ml$/.test(name)).toSorted()
   const script = {
     ...rest,
+    lesson: head.id,
     title: head.title,
     marks: steps.flatMap((step) => (step.type === "mark" ? [step.id] : [])),
     manifests: [...(manifests as readonly Json[]), ...start.map((name) => ({ name, text: files[name] ?? "" }))],

@@ -102,8 +102,8 @@ export const scriptFields = {
   stopWhen: optional(list(record({ when: expression, verdict: oneOf("Passed", "Failed") }), { max: 20 })),
 }
 
-/** What is played, as it is written and as it is recorded. */
-export const script = record(scriptFields)
+/** What is played, as it is written and as it is recorded. `lesson`: the one that it belongs to. */
+export const script = record({ ...scriptFields, lesson: optional(name) })
 
 export type Script = Shaped<typeof script>
 export type CueText = Shaped<typeof cue>

@@ -1,3 +1,4 @@
+import { world } from "../engine/world.ts"
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import type { Checked } from "../../bridge/protocol.ts"
@@ -115,12 +116,17 @@ export function watchDraft(): () => void {
     timers.forEach(clearTimeout)
     timers = [setTimeout(() => void judge(), judgeAfterMillis), setTimeout(save, saveAfterMillis)]
   })
+  // Who goes back in time may stand before it was applied.
+  const stopLooking = world.subscribe(({ now }, before) => {
+    if (now < before.now) draft.setState({ applied: undefined })
+  })
   addEventListener("pagehide", save)
   void judge()
   return () => {
     timers.forEach(clearTimeout)
     removeEventListener("pagehide", save)
     stop()
+    stopLooking()
     save()
   }
 }

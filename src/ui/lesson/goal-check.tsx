@@ -41,7 +41,7 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
         <div key={i} className="appear grid gap-2 rounded-card bg-hover px-2.5 py-2" data-testid="hint-text"><Blocks blocks={hint} values={values} /></div>
       ))}
       {goal && !skipped && <Standing goal={goal} />}
-      {waits && asked && <output className="appear" data-testid="why-not">{whyNot(t, goal)}</output>}
+      {waits && (failed ? goal.why !== "" : asked) && <output className="appear" data-testid="why-not">{whyNot(t, goal)}</output>}
       {waits && !running && !failed && <p className="text-small text-muted">{t("lesson>check>still")}</p>}
       {waits && (
         <Acts>

@@ -57,6 +57,13 @@ export function readProgress(content: string): Progress | { readonly error: stri
   }
 }
 
+/** What was learnt here and elsewhere. A lesson stays where it is here, and is done if it is anywhere; of a question the later asking counts. */
+export function together(here: Progress, elsewhere: Progress): Progress {
+  const own = Object.entries(here.journeys).map(([lesson, taken]): [string, Journey] => [lesson, { ...elsewhere.journeys[lesson], ...taken }])
+  const recaps = [...elsewhere.recaps, ...here.recaps].toSorted((a, b) => a.askedAt - b.askedAt)
+  return { ...here, journeys: { ...elsewhere.journeys, ...Object.fromEntries(own) }, recaps: [...new Map(recaps.map((recap) => [`${recap.lesson}/${recap.prediction}`, recap])).values()] }
+}
+
 function recalled(): Progress {
   const read = readProgress(storage.getItem(key) ?? "")
   return "error" in read ? nothing : read

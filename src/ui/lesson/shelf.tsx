@@ -7,7 +7,7 @@ import { ScenarioShelf } from "../scenario/shelf.tsx"
 import { useText } from "../text.ts"
 import { Act, Acts } from "./card.tsx"
 import { useClassroom } from "./classroom.ts"
-import { learnt, readProgress, useLearnt } from "./progress.ts"
+import { learnt, readProgress, together, useLearnt } from "./progress.ts"
 import { RecapCard } from "./recap-card.tsx"
 import { ShelfRow } from "./shelf-row.tsx"
 import { openLesson, openShelf } from "./teacher.ts"
@@ -57,7 +57,7 @@ function Taking() {
   const load = (content: string): void => {
     const read = readProgress(content)
     if ("error" in read) return setSaid(t("lesson>keep>unreadable", { message: read.error }))
-    learnt.setState(read, true)
+    learnt.setState((own) => together(own, read))
     setSaid(t("lesson>keep>loaded"))
   }
   return (

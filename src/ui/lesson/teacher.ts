@@ -3,6 +3,7 @@ import type { Lesson, Step } from "../../lessons/contract.ts"
 import { firstRecap } from "../../lessons/recap.ts"
 import { askedLanguage, sayText } from "../../messages/say.ts"
 import { begin, guess, isAtEnd, leave, told, verdictIn, waiting, type Effect, type Walked } from "../../lessons/walk.ts"
+import { draft } from "../editor/draft.ts"
 import { evaluate, listLessons, pace, readLesson, tellPlay, until } from "../engine/connection.ts"
 import { inHistory, refuse, world, type World } from "../engine/world.ts"
 import { isUntouched, openKept } from "../keep/keeper.ts"
@@ -149,7 +150,7 @@ export function rewind(mark: string): void {
   if (at !== undefined) scrubTo(at)
 }
 
-/** Whether a lesson was taken up again whose last moment may not have been kept: its page went too soon. */
+/** Whether a lesson was taken up again whose last moment may not have been kept, or has come to a branch that parts before one of its marks. */
 let marksMayLack = false
 
 /** Marks once more what a lesson has marked and its cluster does not know, as soon as that is where it was left: what is to come may count from there. */
@@ -176,12 +177,20 @@ function keepTeaching(): void {
   world.subscribe((state, before) => {
     const { lesson } = classroom.getState()
     if (!lesson || !isHere(lesson)) return
+    if (state.branch !== before.branch) marksMayLack = true
     setLostMarks(lesson)
     if (state.play !== before.play) judge(lesson, before)
     // It was the lesson that stopped the clock, to be read or to go back.
     if (isRead() && !state.playing && !state.skipping && isDeedOfNow(state, before) && stepThatWaits(lesson)?.type === "check") pace(true, 1)
   })
+  // Where time counts, that which the reader needs to write does not.
+  draft.subscribe(({ task }, before) => {
+    const { lesson } = classroom.getState()
+    if (task !== before.task && lesson && isHere(lesson) && isRead() && isTimed(stepThatWaits(lesson))) pace(task === undefined, 1)
+  })
 }
+
+const isTimed = (step: Step | undefined): boolean => step?.type === "check" && world.getState().play?.goals.find(({ name }) => name === step.goal)?.within !== undefined
 
 /** Who has put the lesson away has the clock alone. */
 const isRead = (): boolean => settings.getState().lessonOpen

@@ -1,5 +1,5 @@
-import { PenLine, RotateCcw, SquareTerminal } from "lucide-react"
-import type { ReactNode } from "react"
+import { Copy, PenLine, RotateCcw, SquareTerminal } from "lucide-react"
+import { useState, type ReactNode } from "react"
 import { unreachable } from "../../base/assert.ts"
 import { views, type Block, type Template, type Word } from "../../lessons/contract.ts"
 import { replaceDraft } from "../editor/draft.ts"
@@ -48,14 +48,14 @@ export const Words = ({ words, values }: { readonly words: readonly Word[]; read
 
 function OneWord({ word, values }: { readonly word: Word; readonly values: Values }) {
   if (typeof word === "string") return word
-  if ("value" in word) return <span className="font-medium whitespace-nowrap text-accent tabular-nums">{values.get(word.value) ?? unknown}</span>
+  if ("value" in word) return <span className="font-medium text-accent tabular-nums"><Unbroken text={values.get(word.value) ?? unknown} /></span>
   switch (word.type) {
     case "strong":
       return <strong className="font-semibold"><Words words={word.words} values={values} /></strong>
     case "emphasis":
       return <em><Words words={word.words} values={values} /></em>
     case "code":
-      return <code className="rounded bg-hover px-1 py-px text-[0.92em] break-words">{filledIn(word.text, values)}</code>
+      return <code className="rounded bg-hover px-1 py-px text-[0.92em]"><Unbroken text={filledIn(word.text, values)} /></code>
     case "link":
       if (word.to.startsWith("#")) return <Rewind mark={word.to.slice(1)}><Words words={word.words} values={values} /></Rewind>
       if (word.to.startsWith("view:")) return <ToView to={word.to}><Words words={word.words} values={values} /></ToView>
@@ -64,6 +64,12 @@ function OneWord({ word, values }: { readonly word: Word; readonly values: Value
       return unreachable(word)
   }
 }
+
+/** So many characters fit into a line of the narrowest pane. */
+const wordMax = 24
+
+/** A text that breaks at its spaces, and not at the hyphens of a name or a flag. */
+const Unbroken = ({ text }: { readonly text: string }): ReactNode => text.split(/(\s+)/).map((part, i) => (i % 2 === 1 ? part : <span key={i} className={part.length > wordMax ? "wrap-anywhere" : "whitespace-nowrap"}>{part}</span>))
 
 export const filledIn = (text: Template, values: Values): string => text.map((part) => (typeof part === "string" ? part : (values.get(part.value) ?? unknown))).join("")
 
@@ -90,25 +96,30 @@ function Rewind({ mark, children }: { readonly mark: string; readonly children: 
   )
 }
 
-/** Lines for the terminal can be typed into it, YAML can be opened in the editor: learners run what they read. */
+/** Lines for the terminal can be typed into it, a manifest can be opened in the editor: learners run what they read. A piece of one belongs into what they write, and is copied. */
 function Code({ language, text }: { readonly language: string; readonly text: string }) {
   const t = useText()
-  const use = { console: { icon: SquareTerminal, label: t("lesson>type"), run: () => {
-    showBeside("terminal")
-    typeInTerminal(text)
-  } }, yaml: { icon: PenLine, label: t("lesson>edit"), run: () => openInEditor(text) } }[language]
+  const [copying, setCopying] = useState<"copy" | "copied" | "uncopied">("copy")
+  const copy = async (): Promise<void> => navigator.clipboard.writeText(text)
+  const piece = { icon: Copy, label: t(`lesson>${copying}`), run: () => void copy().then(() => setCopying("copied"), () => setCopying("uncopied")) }
+  const manifest = { icon: PenLine, label: t("lesson>edit"), run: () => openInEditor(text) }
+  const line = { icon: SquareTerminal, label: t("lesson>type"), run: () => openInTerminal(text) }
+  const use = language === "console" ? line : language === "yaml" && /^(?:\{\s*)?apiVersion:/m.test(text) ? manifest : piece
   return (
     <div className="overflow-hidden rounded-card border border-line bg-canvas">
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus */}
-      <pre tabIndex={0} className={`max-h-67 overflow-auto px-2.5 py-2 leading-[18px] outline-offset-[-2px] ${language === "console" ? "break-words whitespace-pre-wrap" : ""}`}>{text}</pre>
-      {use && (
-        <button type="button" className="flex w-full items-center gap-1.5 border-t border-line px-2.5 py-1 text-small text-muted hover:bg-hover hover:text-text" onClick={use.run}>
-          <use.icon size={13} strokeWidth={1.75} aria-hidden="true" />
-          {use.label}
-        </button>
-      )}
+      <pre tabIndex={0} className={`max-h-67 overflow-auto px-2.5 py-2 leading-[18px] outline-offset-[-2px] ${language === "console" ? "whitespace-pre-wrap" : ""}`}>{language === "console" ? <Unbroken text={text} /> : text}</pre>
+      <button type="button" className="flex w-full items-center gap-1.5 border-t border-line px-2.5 py-1 text-small text-muted hover:bg-hover hover:text-text" onClick={use.run}>
+        <use.icon size={13} strokeWidth={1.75} aria-hidden="true" />
+        {use.label}
+      </button>
     </div>
   )
+}
+
+function openInTerminal(text: string): void {
+  showBeside("terminal")
+  typeInTerminal(text)
 }
 
 function openInEditor(text: string): void {

@@ -9,9 +9,9 @@ import { clusterText } from "../keep/clusters-menu.tsx"
 import { goTo } from "../keep/keeper.ts"
 import { useKeeping } from "../keep/keeping.ts"
 import { useClassroom } from "../lesson/classroom.ts"
-import { openLesson, openShelf } from "../lesson/teacher.ts"
+import { closeLesson, openLesson, openShelf } from "../lesson/teacher.ts"
 import { titleIn, usePlaybook } from "../scenario/playbook.ts"
-import { choose as chooseScenario, openShelf as openScenarios } from "../scenario/stage-manager.ts"
+import { choose as chooseScenario, leave as leaveScenario, openShelf as openScenarios } from "../scenario/stage-manager.ts"
 import { choose, settings, showTab } from "../settings.ts"
 import { useText } from "../text.ts"
 import { typedAhead } from "../typed-ahead.ts"
@@ -131,6 +131,7 @@ function useTexts(t: Text): readonly Entry[] {
     }
     return [
       ...kept.filter(({ id }) => id !== here).map((each) => ({ id: `cluster-${each.id}`, icon: Library, name: t("palette>cluster", { cluster: clusterText(t, each) }), run: () => void goTo(each.id) })),
+      { id: "shelf", icon: GraduationCap, name: t("palette>shelf"), run: opening(toShelf) },
       ...(courses ?? []).flatMap(({ lessons }) => lessons).map(({ id, title, folder }) => ({ id: `lesson-${id}`, icon: GraduationCap, name: t("palette>begin", { title }), run: opening(() => void openLesson(folder)) })),
       ...(shelf ?? []).map((written) => ({ id: `scenario-${written.scenario.name}`, icon: Clapperboard, name: t("palette>play", { title: titleIn(written.scenario) }), run: opening(() => chooseScenario(written)) })),
       ...exampleNames.map((name) => ({ id: `example-${name}`, icon: BookOpen, name: t("palette>example", { title: t(`example>${name}`) }), run: () => void loadExample(name).then(() => showTab("editor")) })),
@@ -152,4 +153,9 @@ function thingsOf(t: Text): readonly Thing[] {
   }))
   const objects = [...pods.values(), ...resources.values()].map((view): Thing => ({ name: view.name, parts: [], actions: () => [details(view.key), ...actionsOfObject(t, view)] }))
   return [...machines, ...objects]
+}
+
+function toShelf(): void {
+  closeLesson()
+  leaveScenario()
 }
