@@ -35,6 +35,7 @@ test("by keyboard alone: ask, read on, unfold what was read, go to a moment, and
   await choosePod(page, "x2k4q")
   await page.keyboard.press("w")
   await expect(page.getByTestId("why-question")).toBeFocused()
+  await expect(page.getByTestId("sentence").first()).toBeVisible()
   await page.keyboard.press("Tab")
   await expect(page.getByTestId("sentence").first()).toBeFocused()
   await page.keyboard.press("Tab")

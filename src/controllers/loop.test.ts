@@ -25,7 +25,7 @@ function bench(more: Partial<Controller> = {}) {
   const working = newWorking(controller)
   const shop = { net: noSockets(), client: apiClient(["10.0.0.10"]), config: { server: "", clusterCidr: "10.244.0.0/16" }, informers: { nodes }, working: { test: working } }
   const nothing = (): void => undefined
-  const context = { now: 0 as Micros, cause: 1, causes: [1], onBehalf: (_: unknown, act: () => void) => act(), epochMicros: 0, self: 1, incarnation: 1, stack: {}, fabric: { places: [], addresses: new Table(), rules: [] }, timer: nothing, cancel: nothing, armed: nothing, because: nothing } as unknown as Context
+  const context = { now: 0 as Micros, cause: 1, causes: [1], onBehalf: (_: unknown, act: () => void) => act(), epochMicros: 0, host: 1, self: 1, incarnation: 1, stack: {}, fabric: { places: [], addresses: new Table(), rules: [] }, timer: nothing, cancel: nothing, armed: nothing, because: nothing } as unknown as Context
   return {
     working,
     looks: () => looks,
