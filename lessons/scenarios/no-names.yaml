@@ -28,10 +28,13 @@ spec:
     unless:
     - when: endpoints('web').ready == 6
       say: The shop is well and its addresses work. What do users ask before they have an address?
-  - name: served
+  - name: shop-unharmed
     mode: AtEnd
-    expect: traffic('users').success > 0.3
+    expect: endpoints('web').ready >= 6
     points: 4
+    unless:
+    - when: "true"
+      say: Nothing was wrong with the shop itself, and now its Service leads to fewer Pods than before.
   hints:
   - {goal: names-again, after: 45s, text: "Try curl with the Service's name, and with its address: kubectl get service web"}
   - {goal: names-again, after: 120s, cost: 2, text: "The cluster's own Deployments are in another namespace: kubectl get deployments -A"}

@@ -19,7 +19,7 @@ interface Seat {
 
 /** What can be seen from there. */
 export function sightFrom(seat: Seat): Sight {
-  const members = (seat.overlook("etcd") as readonly Partial<MemberState>[]).filter((member): member is MemberState => member.store !== undefined)
+  const members = (seat.overlook("etcd") as readonly Partial<MemberState>[]).filter((member): member is MemberState => member.store !== undefined).filter(({ applied, recovered, last }) => applied >= Math.min(recovered, last))
   const farthest = members.reduce<MemberState | undefined>((best, member) => (best && best.store.revision >= member.store.revision ? best : member), undefined)
   const store = farthest && storeSight(farthest, members.filter(({ leader }) => leader !== "").length)
   const [users] = seat.overlook("traffic") as readonly TrafficState[]

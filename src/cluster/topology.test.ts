@@ -4,7 +4,7 @@ import { minutes, seconds } from "../base/time.ts"
 import type { ActorId, Body } from "../sim/types.ts"
 import { deployments, Lab, nginx } from "../testing/lab.ts"
 import type { TopologyInput } from "./topology-inputs.ts"
-import type { Topology } from "./topology.ts"
+import { readTopology, type Topology } from "./topology.ts"
 
 interface NodeSeen {
   readonly metadata: { readonly name: string; readonly labels: Readonly<Record<string, string>> }
@@ -114,4 +114,8 @@ it("a kubelet whose Node is deleted registers again when it is started again, an
   yard.fault(3, "process/kill", "kubelet")
   yard.run(seconds(40))
   expect(yard.nodes()).toEqual(["node-1 True", "node-2 True"])
+})
+
+it("zones do not make a cluster larger than any can be", () => {
+  expect(readTopology({ zones: 2, nodesPerZone: 2_501 })).toEqual({ error: expect.stringContaining("5002 nodes") })
 })

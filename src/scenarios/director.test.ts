@@ -22,12 +22,21 @@ describe("what must always be so", () => {
     expect(play([{ at: "2s", do: { kubectl } }], { mode: "Always", within: "10s", expect: expected }).goals).toMatchObject([{ state, evidence }])
   })
 
-  test("is not broken by a time in which no etcd runs", () => {
-    expect(play([{ at: "2s", fault: { ...crash, target: { names: ["control-plane"] } } }], { mode: "Always", within: "10s", expect: `${ready} >= 1` }).status).toBe("passed")
+  test.each([["5s", "passed"], ["1h", "failed"]])("is not broken while no etcd runs, but must be seen again: after a crash of %s it has %s", (duration, status) => {
+    const timeline = [{ at: "2s", fault: { ...crash, target: { names: ["control-plane"] }, duration } }]
+    expect(play(timeline, { mode: "Always", within: "30s", expect: `${ready} >= 1` }).status).toBe(status)
+  })
+})
+
+describe("a play", () => {
+  const after = (time: string): JsonObject => ({ expect: `elapsed > duration('${time}')` })
+
+  test.each(["4s", "6s"])("goes on until a fault has shown, though all else is decided after %s", (time) => {
+    expect(play([{ at: "5s", fault: crash }], { mode: "Never", expect: "node('node-2').ready == 'Unknown'" }, after(time))).toMatchObject({ status: "failed", why: "goal-0" })
   })
 
-  test("is watched on after a fault that comes when all else is decided", () => {
-    expect(play([{ at: "5s", fault: crash }], { mode: "Never", expect: "node('node-2').ready == 'Unknown'" }, { expect: `${ready} == 3` })).toMatchObject({ status: "failed", why: "goal-0" })
+  test.each([["90s", "passed"], ["2h", "failed"]])("waits for the end of a short fault alone: after one of %s it has %s", (duration, status) => {
+    expect(play([{ at: "5s", fault: { ...crash, duration } }], { mode: "AtEnd", expect: "node('node-2').ready == 'True'" }, after("1s")).status).toBe(status)
   })
 })
 
@@ -43,6 +52,6 @@ describe("a fault", () => {
   })
 
   test.each([{ ...crash, target: { names: ["node-2", "nod-3"] } }, { ...crash, kind: "Partition", with: { to: ["nod-3"] } }])("$kind that names a machine that there is not breaks the play", (fault) => {
-    expect(play([{ at: "1s", fault }], { expect: "false", within: "5s" })).toMatchObject({ status: "broken", why: "cue-0: there is no machine or zone nod-3" })
+    expect(play([{ at: "1s", fault }], { expect: "false", within: "5s" })).toMatchObject({ status: "broken", why: "cue-0: there is no machine nod-3" })
   })
 })

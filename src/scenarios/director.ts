@@ -8,10 +8,10 @@ import type { ActorId, Context, Program } from "../sim/types.ts"
 import type { Sight } from "./conditions/sight.ts"
 import { valueIn } from "./conditions/vocabulary.ts"
 import { dueCues, fire } from "./cues.ts"
-import { isDecided, last, look, untouched } from "./goals.ts"
-import { act, enter, evidenceOf, handOf, holds, lineName, textOf, toTraffic, type Hand } from "./hand.ts"
+import { isDecided, last, look, untouched, type GoalState } from "./goals.ts"
+import { act, close, enter, evidenceOf, handOf, holds, lineName, textOf, toTraffic, type Hand } from "./hand.ts"
 import { isPlayInput, type PlayInput } from "./inputs.ts"
-import { countsNow, momentOf, noPlay, type DirectorState, type Performance } from "./performance.ts"
+import { countsNow, momentOf, noPlay, type CueState, type DirectorState, type Performance } from "./performance.ts"
 import { inputOf, touchesCluster } from "./script/acts.ts"
 import { readPlay, type Goal } from "./script/play.ts"
 import { isSet } from "./setting.ts"
@@ -22,8 +22,9 @@ const period = 100_000 as Micros
 /** So long it waits for what was applied, and for the first answers of traffic: then the play begins with what there is. */
 const workloadsMax = seconds(60)
 const trafficMax = seconds(15)
-/** So long it watches what comes of a cue that has no end of its own: a cluster needs about one minute to notice a silent node. */
-const aftermath = seconds(120)
+/** So long it watches what comes of a cue: a cluster needs most of that to notice a silent node. The end of a short fault is watched, too. */
+const aftermath = seconds(60)
+const shortMax = seconds(300)
 
 /**
  * Who directs a play: somebody on the laptop who sees the whole stage, does what the script says when its time comes, and judges what becomes
@@ -196,20 +197,22 @@ function judge(at: Hand): void {
 }
 
 /**
- * Whether nothing is left that could decide anything: all that was to come true is decided, and the timeline is at its end. What was done only
- * after that is given its time to break the other goals.
+ * Whether nothing is left that could decide anything: all that was to come true is decided, and the timeline is at its end. As long as other
+ * goals could still turn the verdict, what was done to the cluster is given its time to show.
  */
 function isOver({ performance, play, context }: Hand): boolean {
-  const decidedAt = ({ name }: Goal): number => performance.goals.get(name)?.decidedAt ?? Infinity
-  const settledAt = Math.max(...play.goals.filter(({ mode, within }) => mode === "Eventually" || within !== undefined).map(decidedAt))
-  if (!Number.isFinite(settledAt)) return false
-  const isGuarded = play.goals.some((goal) => decidedAt(goal) === Infinity)
+  const stateOf = ({ name }: Goal): GoalState => performance.goals.get(name) ?? untouched
+  const comes = play.goals.filter(({ mode, within }) => mode === "Eventually" || within !== undefined)
+  if (comes.length === 0 || !comes.map(stateOf).every(isDecided)) return false
+  const states = play.goals.map(stateOf)
+  const isOpen = !states.every(isDecided) && !states.some(({ state }) => state === "failed")
   return play.cues.every(({ name, moment, act: deed }) => {
     const cue = performance.cues.get(name)
-    if (!cue) return "when" in moment
-    return !isGuarded || !touchesCluster(deed) || cue.at < settledAt || context.now >= (cue.recoveredAt ?? cue.recoversAt ?? cue.at + aftermath)
+    return cue ? !isOpen || !touchesCluster(deed) || context.now >= shownBy(cue) : "when" in moment
   })
 }
+
+const shownBy = ({ at, recoversAt, recoveredAt }: CueState): Micros => plus(recoveredAt ?? (recoversAt !== undefined && recoversAt - at <= shortMax ? recoversAt : at), aftermath)
 
 function finish(at: Hand, verdict: "Passed" | "Failed"): void {
   const { performance, play, context } = at
@@ -219,12 +222,6 @@ function finish(at: Hand, verdict: "Passed" | "Failed"): void {
   }
   const failed = play.goals.find(({ name }) => performance.goals.get(name)?.state === "failed")
   close(at, verdict === "Passed" && !failed ? "passed" : "failed", failed?.name ?? "")
-}
-
-function close({ performance, context }: Hand, how: "passed" | "failed" | "broken", why: string): void {
-  performance.act = how
-  performance.why = why
-  performance.endedAt = context.now
 }
 
 /** A line that the play had entered is over. */

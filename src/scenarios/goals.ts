@@ -46,16 +46,16 @@ export function look(goal: Goal, before: GoalState, holds: Holds, now: Micros): 
   return isOver && !inTime ? decided(next, "failed", now) : next
 }
 
-/** An `Always` or `Never` may wait for what it speaks of to be there. But to lose its value is a breach, and one that never had any has shown nothing. */
+/** An `Always` or `Never` may wait for what it speaks of to be there. But to lose its value is a breach, and one that has none at its end has shown nothing. */
 function guard({ mode }: Goal, before: GoalState, holds: Holds, isOver: boolean, now: Micros): GoalState {
   if (holds === (mode === "Never") || (holds === undefined && before.judged)) return decided(before, "failed", now)
   const state = typeof holds === "boolean" && !before.judged ? { ...before, judged: true } : before
-  return isOver ? decided(state, state.judged ? "passed" : "failed", now) : state
+  return isOver ? decided(state, typeof holds === "boolean" ? "passed" : "failed", now) : state
 }
 
 /** The play is over: what could still have come does not come any more. An `Always` or `Never` whose time has not begun was not broken. */
 export function last({ mode }: Goal, state: GoalState, holds: Holds, now: Micros): GoalState {
-  const isPassed = mode === "AtEnd" ? holds === true : mode !== "Eventually" && (state.judged || state.state === "waiting")
+  const isPassed = mode === "AtEnd" ? holds === true : mode !== "Eventually" && (typeof holds === "boolean" || state.state === "waiting")
   return decided(state, isPassed ? "passed" : "failed", now)
 }
 

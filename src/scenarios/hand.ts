@@ -40,6 +40,13 @@ export function toTraffic(at: Hand, body: TrafficInput): void {
   if (to !== undefined) act(at, { to, body: body as Body })
 }
 
+/** The play is over. */
+export function close({ performance, context }: Hand, how: "passed" | "failed" | "broken", why: string): void {
+  performance.act = how
+  performance.why = why
+  performance.endedAt = context.now
+}
+
 export const lineName = ({ number }: Performance, name: string): string => `play/${number}/${name}`
 
 /** What a condition gave, and what it had seen then. */

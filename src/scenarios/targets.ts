@@ -46,12 +46,16 @@ export function withHeirs(chosen: readonly string[], pods: readonly JsonObject[]
   return chosen.map((name) => (names.has(name) ? name : (heirs.shift() ?? name)))
 }
 
-/** The first machine or zone that a fault names and that there never was. */
+/** The first machine or zone that a fault names and that there never was: "machine nod-3". */
 export function strangerIn(at: Hand, fault: Fault, { target, settings }: { readonly target: Target; readonly settings: unknown }): string | undefined {
   const namesMachines = fault.hits === "machines" ? !fault.images : fault.part !== undefined
   const { to = [] } = settings as { readonly to?: readonly string[] }
-  const named = [...(namesMachines ? (target.names ?? []).map((words) => textOf(at, words)) : []), ...(target.zones ?? []), ...to]
-  return named.find((name) => name !== "*" && !at.context.machines.some(({ spec }) => spec.name === name || spec.facts["zone"] === name))
+  const names = namesMachines ? (target.names ?? []).map((words) => textOf(at, words)) : []
+  const isMachine = (name: string): boolean => at.context.machines.some(({ spec }) => spec.name === name)
+  const isZone = (name: string): boolean => at.context.machines.some(({ spec }) => spec.facts["zone"] === name)
+  const machine = [...names, ...to.filter((name) => name !== "*" && !isZone(name))].find((name) => !isMachine(name))
+  const zone = target.zones?.find((name) => !isZone(name))
+  return machine === undefined ? zone && `zone ${zone}` : `machine ${machine}`
 }
 
 /** So many of them, drawn; all where nothing is said. */

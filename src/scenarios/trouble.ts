@@ -5,7 +5,7 @@ import { plus, type Micros } from "../base/time.ts"
 import type { HostId } from "../sim/types.ts"
 import type { Deed, Machine, PodFault, Process, Stage } from "./faults/fault.ts"
 import { faults } from "./faults/index.ts"
-import { act, textOf, type Hand } from "./hand.ts"
+import { act, close, textOf, type Hand } from "./hand.ts"
 import type { CueState } from "./performance.ts"
 import type { Act } from "./script/acts.ts"
 import { machinesOf, podsOf, some, strangerIn, withHeirs } from "./targets.ts"
@@ -32,7 +32,7 @@ export function begin(at: Hand, name: string, wanted: FaultAct): void {
   const recoversAt = wanted.duration === undefined ? undefined : plus(context.now, wanted.duration)
   const state: CueState = { ...came(context.now), recoversAt, ...hitBy(at, name, wanted) }
   const stranger = strangerIn(at, faults[wanted.kind], wanted)
-  if (stranger !== undefined) return miss(at, name, `there is no machine or zone ${stranger}`)
+  if (stranger !== undefined) return miss(at, name, `there is no ${stranger}`)
   if (state.hosts.length === 0) return miss(at, name, "it finds nothing to hit")
   performance.cues.set(name, Object.freeze(state))
   const fault = faults[wanted.kind]
@@ -43,12 +43,9 @@ export function begin(at: Hand, name: string, wanted: FaultAct): void {
 }
 
 /** A fault that misses proves nothing: the play can't go on. But who reaches by hand for what is not there is told so, and goes on. */
-function miss({ performance, context }: Hand, name: string, problem: string): void {
-  performance.cues.set(name, Object.freeze({ ...came(context.now), problem }))
-  if (name.startsWith(byHandPrefix)) return
-  performance.act = "broken"
-  performance.why = `${name}: ${problem}`
-  performance.endedAt = context.now
+function miss(at: Hand, name: string, problem: string): void {
+  at.performance.cues.set(name, Object.freeze({ ...came(at.context.now), problem }))
+  if (!name.startsWith(byHandPrefix)) close(at, "broken", `${name}: ${problem}`)
 }
 
 /** Machines, or some of many Pods with the machines that they are on. */
@@ -81,7 +78,7 @@ function lasting({ play, performance }: Hand): readonly Lasting[] {
   return found
 }
 
-/** The fault of a cue is over, by its time or by somebody's hand. What another fault holds down too stays down until that one ends. */
+/** The fault of a cue is over, by its time or by somebody's hand. What another fault holds down in the same way stays down until that one ends. */
 export function recover(at: Hand, name: string): void {
   const all = lasting(at)
   const own = all.find((each) => each.name === name)

@@ -67,6 +67,8 @@ export interface MemberState {
   synced: number
   written: number
   last: number
+  /** The last entry that it found on its disk when it started: until that is applied again, its store is an old one. */
+  readonly recovered: number
   /** The term of the entry that was applied last. */
   appliedTerm: number
   /** Syncs that began, and the last that has ended; whether one is running, and whether something was written since. */
@@ -103,6 +105,7 @@ export function newMember(name: string, config: EtcdConfig, { term, vote, snapsh
     synced: last,
     written: last,
     last,
+    recovered: last,
     appliedTerm: snapshot.term,
     syncs: 0,
     syncsDone: 0,

@@ -1,10 +1,10 @@
-import { readDeeds } from "../../lessons/rehearsal/deeds.ts"
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { expect, test, vi } from "vitest"
 import { readLesson } from "../../lessons/read/lesson.ts"
+import { readDeeds } from "../../lessons/rehearsal/deeds.ts"
 import { rehearse, waysIn } from "../../lessons/rehearsal/rehearse.ts"
 import { filesIn, lessonCommand } from "./lesson.ts"
 
@@ -27,7 +27,7 @@ test("a fault or a stroke of a learner's way has its effect, or is complained of
   const lesson = readLesson(files)
   if ("problems" in lesson) throw new Error(JSON.stringify(lesson.problems))
   const ways = ["fault NodeCrash node-99", "kill node-1/kublet", "fault ZoneOutage zone-b\nrun until node('node-2').ready == 'Unknown'"].map((text) => ({ file: "way", ...readDeeds({ way: text }, "way") }))
-  expect([...rehearse(lesson, ways, [1])]).toEqual([[expect.stringContaining("there is no machine or zone node-99"), expect.stringContaining("node-1 has no such process"), ""]])
+  expect([...rehearse(lesson, ways, [1])]).toEqual([[expect.stringContaining("there is no machine node-99"), expect.stringContaining("node-1 has no such process"), ""]])
   expect(readDeeds({ way: "fault Nonsense node-1" }, "way").problems).toMatchObject([{ line: 1, message: expect.stringMatching(/^its kind must be/) }])
 })
 

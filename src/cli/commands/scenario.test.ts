@@ -68,8 +68,3 @@ it("a cue whose command fails is told by its line, also a hidden one", async () 
   await scenarioCommand.run(["run", written("timeline: [{name: typo, at: 1s, reveal: Never, do: {delete: deployment/wbe}}]")])
   expect(said).toContainEqual(expect.stringMatching(/own\.yaml:6:\d+: spec\.timeline\[0\]: .*"wbe" not found$/))
 })
-
-it("zones do not make a cluster larger than any can be", async () => {
-  expect(await scenarioCommand.run(["run", written("cluster: {zones: 2, nodesPerZone: 2501}")])).toBe(2)
-  expect(said).toEqual([expect.stringContaining("5002 nodes")])
-})

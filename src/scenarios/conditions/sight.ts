@@ -7,7 +7,7 @@ import type { FlowState } from "../../traffic/memory.ts"
 export interface Sight {
   readonly now: Micros
   readonly epochMicros: number
-  /** Undefined while no member of the store runs: then nobody can tell what the cluster holds. */
+  /** Undefined while no member of the store runs and has replayed its log: then nobody can tell what the cluster holds. */
   readonly store: StoreSight | undefined
   /** What users have sent so far and what became of it, by flow; undefined while their machine is down. */
   readonly traffic: Readonly<Record<string, Counted>> | undefined
