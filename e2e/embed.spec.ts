@@ -61,14 +61,17 @@ test("a page on another origin shows two clusters under a strict policy, one of 
   })
   await expect(closed.getByTestId("elapsed")).toHaveText("+00:42.000000")
   await expect(closed.locator("html")).toHaveAttribute("data-theme", "dark")
-  // Each of these waits for the one before.
+  // Each of these waits for the one before, and a new cluster knows nothing of what was asked of the old one.
   await page.locator("#closed").evaluate((cluster: HTMLElementTagNameMap["orrery-cluster"]) => {
+    const pod = (name: string): string => `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {containers: [{name: web, image: nginx}]}}`
+    for (const name of ["old-1", "old-2"]) cluster.apply(pod(name))
     cluster.reset()
-    cluster.apply("{apiVersion: v1, kind: Pod, metadata: {name: web-more}, spec: {containers: [{name: web, image: nginx}]}}")
+    cluster.apply(pod("web-more"))
     cluster.seek(200)
   })
   await expect(closed.getByTestId("elapsed")).toHaveText("+03:20.000000", { timeout: 60_000 })
   await expect(closed.getByRole("button", { name: /web-more/ }).first()).toBeAttached()
+  await expect(closed.getByRole("button", { name: /old-\d/ })).toHaveCount(0)
   expect([...asked].toSorted()).toEqual([new URL(page.url()).origin, orrery].toSorted())
   expect(await page.context().cookies()).toEqual([])
   expect(complaints).toEqual([])

@@ -1,4 +1,4 @@
-import { firstOrders, type WorldOrder } from "./order-sorts.ts"
+import { firstOrders, looks, type WorldOrder } from "./order-sorts.ts"
 import { isWhole, loadRest } from "./rest.ts"
 
 /** The world for which orders are. */
@@ -26,7 +26,8 @@ export class Lobby {
 
   enter(order: WorldOrder): void {
     const isEarly = !(isWhole() || firstOrders.includes(order.type)) || this.#wouldPassUnseen(order)
-    if (this.#waiting.length > 0 ? order.type === "frame" : !isEarly) return this.#world.take(order)
+    const goesPast = order.type === "frame" || (isWhole() && (order.type === "save" || looks.includes(order.type)))
+    if (this.#waiting.length > 0 ? goesPast : !isEarly) return this.#world.take(order)
     this.#waiting.push(order)
     if (this.#waiting.length === 1) void this.#admit()
   }
@@ -40,7 +41,8 @@ export class Lobby {
 
   async #admit(): Promise<void> {
     if (!(await loadRest())) return this.#waiting.splice(0).forEach((order) => this.#world.refuse(order))
-    while (this.#waiting.some(this.#wouldPassUnseen)) await this.#world.soon()
+    // Who wants another moment has given up the one that the world hurries to.
+    while (this.#waiting.some(this.#wouldPassUnseen) && !this.#waiting.some(({ type }) => type === "seek")) await this.#world.soon()
     for (const order of this.#waiting.splice(0)) this.#world.take(order)
   }
 }

@@ -1,6 +1,6 @@
-import { headStart } from "../cluster/beginning.ts"
 import { expect, it } from "vitest"
 import { textAt } from "../base/json-path.ts"
+import { headStart } from "../cluster/beginning.ts"
 import { replay } from "../cluster/cluster.ts"
 import type { Recording } from "../sim/recording.ts"
 import { Page } from "./fixtures/page.ts"

@@ -23,6 +23,7 @@ export function openWanted(engine: EngineHandle, wanted: Wanted): () => void {
   /** As it was lately: an embed leaves nothing behind, but goes on from there when its engine stood still. */
   let good: Saved | undefined
   const begin = (): void => {
+    beginnings++
     if (lesson !== undefined || scenario !== undefined) void openPlay(wanted)
     else if (link === undefined) openWorld(seed, {})
     else engine.order({ type: "open", from: { type: "link", link } })
@@ -89,10 +90,12 @@ function doWithout(seed: number, message: string): void {
 const hasBegun = ({ now, skipping }: World): boolean => now > 0 && !skipping
 
 let asked: Promise<unknown> = Promise.resolve()
+let beginnings = 0
 
-/** Does what the page around asks once all that it asked before is done, however that went. */
+/** Does what the page around asks once all that it asked before is done, however that went; not if the cluster has begun anew since. */
 function inTurn(action: () => Promise<unknown>): void {
-  asked = asked.catch(() => undefined).then(action)
+  const meant = beginnings
+  asked = asked.catch(() => undefined).then(() => meant === beginnings && action())
 }
 
 /** Shows another moment, also one that is still to come. */
