@@ -51,6 +51,8 @@ test("a long value from the run leaves a lesson as wide as its pane", async ({ p
   await page.getByTestId("leave-out").click()
   await page.getByTestId("ahead").click()
   const text = page.getByTestId("lesson-text")
+  // It is not begun again by a reload, nor for who is sent a link.
+  await expect(page).not.toHaveURL(/lesson=/)
   await expect(text).toContainText("Insufficient cpu")
   expect(await text.evaluate(({ scrollWidth }) => scrollWidth)).toBeLessThanOrEqual((await page.getByTestId("lesson-pane").boundingBox())?.width ?? 0)
 })

@@ -286,6 +286,7 @@ export const first = {
     show: "Show the lessons",
     hide: "Hide the lessons",
     reading: "The lesson is being read…",
+    news: "A goal is reached",
     rewound: "You are back at {{time}}. What came after has not happened yet.",
   },
   panel: {

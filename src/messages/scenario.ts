@@ -44,7 +44,7 @@ export const scenario = {
     "open-Never": "Has not happened so far",
     "open-AtEnd": "Decided at the end",
     holds: "It holds: {{time}} of {{stable}}",
-    unbroken: "It has held from the beginning: nothing went wrong yet",
+    unbroken: "It has held so far, by all that the cluster knows",
     left: "{{time}} left",
     passed: "Reached",
     failed: "Missed",

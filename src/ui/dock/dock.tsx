@@ -1,9 +1,11 @@
 import * as Tabs from "@radix-ui/react-tabs"
+import { CircleCheck } from "lucide-react"
 import type { ComponentType } from "react"
 import { Editor } from "../editor/editor.tsx"
 import { late } from "../late.tsx"
 import { Terminal } from "../terminal/terminal.tsx"
 import { useText } from "../text.ts"
+import { useClassroom } from "../lesson/classroom.ts"
 import { LessonTab } from "../lesson/index.tsx"
 import { settings, useSettings, type Tab } from "../settings.ts"
 import { openTerminal } from "../terminal/tabs.ts"
@@ -22,17 +24,18 @@ const contents: Readonly<Record<Tab, ComponentType>> = {
 /** On a phone there are more tabs than room. (`scrollIntoView` would move the page around an embed, too.) */
 function comeIntoView(tab: HTMLElement | null): void {
   const row = tab?.closest("[data-tabs]")
-  if (tab && row) row.scrollLeft = tab.offsetLeft + tab.offsetWidth - row.clientWidth
+  if (tab && row) row.scrollLeft = tab.previousElementSibling ? tab.offsetLeft + tab.offsetWidth - row.clientWidth : 0
 }
 
 /** One of several views at a time: beside the diagram, below it, or all of them on a small screen. */
 export function Dock({ as, tabs }: { readonly as: "panel" | "dock" | "sheet"; readonly tabs: readonly Tab[] }) {
   const t = useText()
+  const hasNews = useClassroom((state) => state.hasNews)
   const tab = useSettings((state) => state[as])
   return (
     <Tabs.Root value={tab} onValueChange={(value) => settings.setState({ [as]: value as Tab })} className="flex h-full flex-col bg-surface">
       <div className="relative flex h-8 shrink-0 items-center overflow-x-auto border-b border-line px-1.5 [scrollbar-width:none] compact:h-7" data-tabs>
-        <Tabs.List aria-label={t("dock>tabs")} className="flex h-full gap-0.5">
+        <Tabs.List aria-label={t("dock>tabs")} className="flex h-full shrink-0 gap-0.5">
           {tabs.map((each) => (
             <Tabs.Trigger
               key={each}
@@ -41,9 +44,10 @@ export function Dock({ as, tabs }: { readonly as: "panel" | "dock" | "sheet"; re
               data-testid={`tab-${each}`}
               // Who opens a terminal is going to type.
               onClick={each === "terminal" ? openTerminal : undefined}
-              className="-mb-px shrink-0 border-b-2 border-transparent px-2.5 text-small text-muted hover:text-text data-[state=active]:border-accent data-[state=active]:font-medium data-[state=active]:text-text"
+              className={`${each === "lesson" ? "sticky -left-1.5 bg-surface" : ""} -mb-px shrink-0 border-b-2 border-surface px-2.5 text-small text-muted hover:text-text data-[state=active]:border-accent data-[state=active]:font-medium data-[state=active]:text-text`}
             >
               {t(`dock>${each}`)}
+              {each === "lesson" && hasNews && <CircleCheck size={13} aria-label={t("lesson>news")} className="appear ml-1 inline align-[-2px] text-accent" />}
             </Tabs.Trigger>
           ))}
         </Tabs.List>

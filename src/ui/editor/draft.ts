@@ -1,10 +1,10 @@
-import { world } from "../engine/world.ts"
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import type { Checked } from "../../bridge/protocol.ts"
 import { runLine } from "../command-log.ts"
 import { check } from "../engine/connection.ts"
 import type { Finished } from "../engine/runs.ts"
+import { world, type World } from "../engine/world.ts"
 import { storage } from "../storage.ts"
 import type { TooMuch } from "./limits.ts"
 import { marksOf, type Mark, type Outcomes } from "./marks.ts"
@@ -82,7 +82,13 @@ export async function applyDraft(): Promise<void> {
   draft.setState({ applying: true, applied: undefined, before: undefined })
   const finished = await runLine(applyLine, text)
   draft.setState({ applying: false, applied: finished && { text, finished } })
+  world.subscribe(forgetApplied)
   await judge()
+}
+
+/** Who goes back in time may stand before it was applied. (A store calls a listener once, however often it was given.) */
+function forgetApplied({ now }: World, before: World): void {
+  if (now < before.now) draft.setState({ applied: undefined })
 }
 
 /** What the server said of each document, as long as the text is the one that it saw. */
@@ -116,17 +122,12 @@ export function watchDraft(): () => void {
     timers.forEach(clearTimeout)
     timers = [setTimeout(() => void judge(), judgeAfterMillis), setTimeout(save, saveAfterMillis)]
   })
-  // Who goes back in time may stand before it was applied.
-  const stopLooking = world.subscribe(({ now }, before) => {
-    if (now < before.now) draft.setState({ applied: undefined })
-  })
   addEventListener("pagehide", save)
   void judge()
   return () => {
     timers.forEach(clearTimeout)
     removeEventListener("pagehide", save)
     stop()
-    stopLooking()
     save()
   }
 }

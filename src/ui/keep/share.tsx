@@ -32,7 +32,7 @@ function SharedLink() {
   const [copied, setCopied] = useState("")
   if (!shared) return <p className="mt-4 text-muted">{t("share>making")}</p>
   if (shared.link === undefined) return <p className="mt-4" data-testid="share-refused">{t("share>tooLong", { refused: shared.refused ?? "" })}</p>
-  const link = `${location.href.replace(/#.*$/, "")}#${shared.link}`
+  const link = `${location.href.replace(/[?#].*$/, "")}#${shared.link}`
   const copy = async (): Promise<void> => {
     try {
       await navigator.clipboard.writeText(link)

@@ -24,19 +24,28 @@ export async function arrive(newcomer: boolean, begun: Promise<void>): Promise<v
   if (scenario !== null) {
     showTab("lesson")
     await begun
-    return (await import("../scenario/stage-manager.ts")).chooseNamed(scenario)
+    await (await import("../scenario/stage-manager.ts")).chooseNamed(scenario)
+    return forget("scenario")
   }
   const id = said.get("lesson") ?? (newcomer ? firstLesson : undefined)
   if (id !== undefined) {
     // Who sees a cluster for the first time sees the cluster: what else there is comes when it is wanted.
     if (newcomer) settings.setState({ panelOpen: false, dockOpen: false })
     classroom.setState({ welcomes: newcomer })
-    return openLesson(id, begun)
+    await openLesson(id, begun)
+    return forget("lesson")
   }
   await begun
   if (!settings.getState().lessonOpen) return
   const { resumeLesson } = await import("./teacher.ts")
   if (await resumeLesson()) showTab("lesson")
+}
+
+/** Takes from the address what was done: who reloads the page later is somewhere else by then. */
+function forget(parameter: string): void {
+  const address = new URL(location.href)
+  address.searchParams.delete(parameter)
+  history.replaceState(null, "", address)
 }
 
 /** Puts the lesson away, which stays where it is, and shows all that there is to explore with. */

@@ -34,7 +34,7 @@ interface Doing extends ComponentProps<"button"> {
 
 /** What is to be done now, or what may be done instead. */
 export function Act({ primary = false, goes = false, className = "", onClick, ...rest }: Doing) {
-  const look = primary ? "bg-accent px-3 font-medium text-on-accent hover:brightness-110" : "px-2 text-muted hover:bg-hover hover:text-text"
+  const look = primary ? "bg-accent px-3 font-medium text-on-accent hover:brightness-110" : "px-2 text-muted forced-colors:border hover:bg-hover hover:text-text"
   const press = (event: MouseEvent<HTMLButtonElement>): void => {
     if (goes) event.currentTarget.closest<HTMLElement>("section[tabindex]")?.focus({ preventScroll: true })
     onClick?.(event)

@@ -14,11 +14,13 @@ export interface Classroom {
   readonly preparing: boolean
   /** Somebody was led here who may know it all. */
   readonly welcomes: boolean
+  /** A goal was reached while a small screen showed another tab. */
+  readonly hasNews: boolean
   /** What is watched: the step, since when, and whether it has taken too long. */
   readonly watched: { readonly step: number; readonly from: Micros; readonly late: boolean } | undefined
 }
 
-export const classroom = createStore<Classroom>()(() => ({ courses: undefined, lesson: undefined, problems: [], preparing: false, welcomes: false, watched: undefined }))
+export const classroom = createStore<Classroom>()(() => ({ courses: undefined, lesson: undefined, problems: [], preparing: false, welcomes: false, hasNews: false, watched: undefined }))
 
 export const useClassroom = <T>(select: (state: Classroom) => T): T => useStore(classroom, select)
 

@@ -79,7 +79,7 @@ function Standing({ goal: { state, openedAt, holdsSince, decidedAt, within, stab
   const t = useText()
   const now = useWorld((world) => Math.floor(world.now / 1_000_000) * 1_000_000)
   const text = (): string => {
-    if (state === "passed") return within === undefined ? t("lesson>done") : t("lesson>check>passed", { time: spanText(t, (decidedAt ?? 0) - (openedAt ?? 0)) })
+    if (state === "passed") return within === undefined ? t("lesson>done") : t("lesson>check>passed", { time: spanText(t, (holdsSince ?? decidedAt ?? 0) - (openedAt ?? 0)) })
     if (state === "failed") return t("lesson>check>failed")
     if (openedAt === undefined) return t("lesson>check>waits")
     const left = within === undefined ? "" : ` · ${t("lesson>check>left", { time: spanText(t, Math.max(0, openedAt + within - now)) })}`

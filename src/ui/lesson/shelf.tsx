@@ -55,9 +55,11 @@ function Taking() {
   const file = useRef<HTMLInputElement>(null)
   const [said, setSaid] = useState("")
   const load = (content: string): void => {
-    const read = readProgress(content)
+    const given = readProgress(content)
+    // Both together must be within what can be read again.
+    const read = "error" in given ? given : readProgress(JSON.stringify(together(learnt.getState(), given)))
     if ("error" in read) return setSaid(t("lesson>keep>unreadable", { message: read.error }))
-    learnt.setState((own) => together(own, read))
+    learnt.setState(read, true)
     setSaid(t("lesson>keep>loaded"))
   }
   return (

@@ -1,4 +1,5 @@
-import { millis, minutes } from "../../base/time.ts"
+import { millis, minutes, seconds } from "../../base/time.ts"
+import type { Line } from "../../bridge/protocol.ts"
 import type { Lesson, Step } from "../../lessons/contract.ts"
 import { firstRecap } from "../../lessons/recap.ts"
 import { askedLanguage, sayText } from "../../messages/say.ts"
@@ -150,7 +151,7 @@ export function rewind(mark: string): void {
   if (at !== undefined) scrubTo(at)
 }
 
-/** Whether a lesson was taken up again whose last moment may not have been kept, or has come to a branch that parts before one of its marks. */
+/** Whether a lesson was taken up again whose last moment may not have been kept, or has come to a new branch that parts before one of its marks. */
 let marksMayLack = false
 
 /** Marks once more what a lesson has marked and its cluster does not know, as soon as that is where it was left: what is to come may count from there. */
@@ -170,6 +171,7 @@ let isTeaching = false
 function keepTeaching(): void {
   if (isTeaching) return
   isTeaching = true
+  settings.subscribe(({ sheet }) => sheet === "lesson" && classroom.setState({ hasNews: false }))
   keeping.subscribe(() => {
     const { lesson } = classroom.getState()
     if (lesson) setLostMarks(lesson)
@@ -177,11 +179,11 @@ function keepTeaching(): void {
   world.subscribe((state, before) => {
     const { lesson } = classroom.getState()
     if (!lesson || !isHere(lesson)) return
-    if (state.branch !== before.branch) marksMayLack = true
+    if (state.branch !== before.branch && !before.timeline?.branches.some(({ id }) => id === state.branch)) marksMayLack = true
     setLostMarks(lesson)
     if (state.play !== before.play) judge(lesson, before)
-    // It was the lesson that stopped the clock, to be read or to go back.
-    if (isRead() && !state.playing && !state.skipping && isDeedOfNow(state, before) && stepThatWaits(lesson)?.type === "check") pace(true, 1)
+    const deed = deedOfNow(state, before)
+    if (deed && isRead() && !state.playing && !state.skipping && !draft.getState().task) goOnFor(deed, stepThatWaits(lesson))
   })
   // Where time counts, that which the reader needs to write does not.
   draft.subscribe(({ task }, before) => {
@@ -190,16 +192,23 @@ function keepTeaching(): void {
   })
 }
 
+/** It was the lesson that stopped the clock, to be read or to go back. Where time counts, a mere look gets only the moment that its answer needs. */
+function goOnFor({ about }: Line, step: Step | undefined): void {
+  if (isTimed(step) && /^kubectl (?:get|describe|explain|logs|events|top)\b/.test(String(about["line"] ?? ""))) void until("false", seconds(1), 1)
+  else if (step?.type === "check") pace(true, 1)
+}
+
 const isTimed = (step: Step | undefined): boolean => step?.type === "check" && world.getState().play?.goals.find(({ name }) => name === step.goal)?.within !== undefined
 
 /** Who has put the lesson away has the clock alone. */
 const isRead = (): boolean => settings.getState().lessonOpen
 
-/** Whether the reader has just done something to the cluster. */
-function isDeedOfNow({ lines, now }: World, before: World): boolean {
-  const last = lines.at(-1)
-  if (last === undefined || last === before.lines.at(-1) || before.lines.length === 0) return false
-  return last.tone === "learner" && !last.say.startsWith("play/") && now - last.at < millis(1)
+/** What the reader has just done to the cluster. */
+function deedOfNow({ lines, now }: World, before: World): Line | undefined {
+  if (lines === before.lines || before.lines.length === 0) return undefined
+  const isOwn = ({ say }: Line): boolean => !say.startsWith("play/")
+  const last = lines.findLast(isOwn)
+  return last?.tone === "learner" && last !== before.lines.findLast(isOwn) && now - last.at < millis(1) ? last : undefined
 }
 
 const stepThatWaits = (lesson: Lesson): Step | undefined => lesson.steps[waiting(lesson, journeyOf(lesson).walk) ?? -1]
@@ -217,6 +226,7 @@ function judge(lesson: Lesson, before: Pick<World, "play">): void {
     if (isRead()) pace(false, 1)
   } else if (state === "passed") {
     tell({ type: "check", lesson: lesson.id, goal: wanted.goal, passed: true })
+    classroom.setState({ hasNews: settings.getState().sheet !== "lesson" })
     if (world.getState().speed === decidingSpeed) pace(true, 1)
     void obey(lesson, leave(lesson, journeyOf(lesson).walk, step, "done"))
   }

@@ -104,11 +104,12 @@ function Code({ language, text }: { readonly language: string; readonly text: st
   const piece = { icon: Copy, label: t(`lesson>${copying}`), run: () => void copy().then(() => setCopying("copied"), () => setCopying("uncopied")) }
   const manifest = { icon: PenLine, label: t("lesson>edit"), run: () => openInEditor(text) }
   const line = { icon: SquareTerminal, label: t("lesson>type"), run: () => openInTerminal(text) }
+  const wraps = language === "console" || !text.includes("\n")
   const use = language === "console" ? line : language === "yaml" && /^(?:\{\s*)?apiVersion:/m.test(text) ? manifest : piece
   return (
     <div className="overflow-hidden rounded-card border border-line bg-canvas">
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus */}
-      <pre tabIndex={0} className={`max-h-67 overflow-auto px-2.5 py-2 leading-[18px] outline-offset-[-2px] ${language === "console" ? "whitespace-pre-wrap" : ""}`}>{language === "console" ? <Unbroken text={text} /> : text}</pre>
+      <pre tabIndex={0} className={`max-h-67 overflow-auto px-2.5 py-2 leading-[18px] outline-offset-[-2px] ${wraps ? "whitespace-pre-wrap" : ""}`}>{wraps ? <Unbroken text={text} /> : text}</pre>
       <button type="button" className="flex w-full items-center gap-1.5 border-t border-line px-2.5 py-1 text-small text-muted hover:bg-hover hover:text-text" onClick={use.run}>
         <use.icon size={13} strokeWidth={1.75} aria-hidden="true" />
         {use.label}
