@@ -107,10 +107,11 @@ function importsOf(path: string): readonly string[] {
   return [...text.matchAll(/^(?:import|export) (?!type )(?:[^"]* from )?"(\.[^"]+)"/gm)].map(([, source = ""]) => join(dirname(path), source))
 }
 
-const parts = readParts()
+/** Read when a build first asks: some modules are generated, and are not there yet when this one is loaded. */
+let parts: ReadonlyMap<string, Part> | undefined
 
 /** The part that a file of ours belongs to. What is only loaded on demand is asked for. */
-export const partOf = (id: string): Part => parts.get(relative(root, id)) ?? "asked"
+export const partOf = (id: string): Part => (parts ??= readParts()).get(relative(root, id)) ?? "asked"
 
 const mark = "?part"
 
