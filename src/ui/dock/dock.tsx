@@ -24,7 +24,10 @@ const contents: Readonly<Record<Tab, ComponentType>> = {
 /** On a phone there are more tabs than room. (`scrollIntoView` would move the page around an embed, too.) */
 function comeIntoView(tab: HTMLElement | null): void {
   const row = tab?.closest("[data-tabs]")
-  if (tab && row) row.scrollLeft = tab.previousElementSibling ? tab.offsetLeft + tab.offsetWidth - row.clientWidth : 0
+  if (!tab || !row) return
+  // No farther than needed, and clear of the first tab, which may stay where it is.
+  const most = tab.offsetLeft - (tab.parentElement?.firstElementChild?.clientWidth ?? 0)
+  row.scrollLeft = Math.max(Math.min(row.scrollLeft, most), tab.offsetLeft + tab.offsetWidth - row.clientWidth)
 }
 
 /** One of several views at a time: beside the diagram, below it, or all of them on a small screen. */
