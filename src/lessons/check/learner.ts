@@ -52,6 +52,11 @@ export class Learner {
     this.#advance(begin(lesson))
   }
 
+  /** The cluster of the current branch. */
+  get stage(): Stage {
+    return this.#stage
+  }
+
   get isDone(): boolean {
     return this.#position === undefined
   }

@@ -1,0 +1,38 @@
+import { readFileSync } from "node:fs"
+import fc from "fast-check"
+import { expect, test } from "vitest"
+import { differencesOf, testRecordings } from "./check-corpus.ts"
+import { corrections, pathOf, recordings } from "./files.ts"
+
+const ofKind = (kind: string): string[] => recordings.filter((name) => name.includes(`/${kind}/`))
+
+/** Drawn with the seed of the property tests, ORRERY_TEST_SEED. */
+const sample = (names: string[], size: number): string[] =>
+  fc.sample(fc.noBias(fc.subarray(names, { minLength: size, maxLength: size })), 1).flat()
+
+testRecordings([...sample(ofKind("lessons"), 5), ...sample(ofKind("drills"), 3), ...sample(ofKind("exams"), 1)])
+
+test("the corpus has every lesson, drill and exam of 5dc9d231", () => {
+  const count = (kind: string): number =>
+    ofKind(kind).filter((name) => name.startsWith("5dc9d231/") && !name.endsWith("-before-rewind")).length
+  expect([count("lessons"), count("drills"), count("exams")]).toEqual([40, 24, 2])
+})
+
+test("each correction names a recording and gives a reason", () => {
+  expect(corrections.filter(({ recording, reason }) => !recordings.includes(recording) || !reason?.trim())).toEqual([])
+})
+
+test("a different exit code, goal, score or identifier is reported", () => {
+  const text = readFileSync(pathOf("5dc9d231/drills/no-endpoints"), "utf8")
+    .replace('"exit code 0"', '"exit code 1"')
+    .replace('"Goal service-restored":"passed"', '"Goal service-restored":"failed"')
+    .replace('"points":10', '"points":9')
+  const differences = differencesOf(text, { "Service default/kubernetes": "10.96.0.2", "Pod default/other": "exists" })
+  expect(differences.map(({ subject, replayed }) => `${subject}: ${replayed}`)).toEqual([
+    "Action 2 (kubectl set selector service web app=web): exit code 0",
+    "Goal service-restored: passed",
+    "Points: 10",
+    "Identifier of Service default/kubernetes: 10.96.0.1",
+    "Identifier of Pod default/other: missing",
+  ])
+})

@@ -1,0 +1,44 @@
+import { assert } from "../../../src/base/assert.ts"
+import { seconds, type Micros } from "../../../src/base/time.ts"
+import { replay } from "../../../src/cluster/cluster.ts"
+import { compareOutcomes, type OutcomeDifference } from "../../../src/cluster/outcomes.ts"
+import { inputsOf } from "../../../src/cluster/recording/branch-inputs.ts"
+import { parseSaved } from "../../../src/cluster/recording/read.ts"
+import type { DirectorState } from "../../../src/scenarios/performance.ts"
+import { viewPlay } from "../../../src/scenarios/view.ts"
+import { IdentifierLog, type Identifiers } from "./identifiers.ts"
+
+/** What the current engine makes of a recording. */
+export interface Replayed {
+  /** From the outcomes in the recording. */
+  readonly differences: readonly OutcomeDifference[]
+  readonly identifiers: Identifiers
+  readonly points: number
+}
+
+/** Short enough that etcd compacts no change before it is read. */
+const stride = seconds(5)
+
+/** Replays a recording or result file. Unlike the page, it compares the outcomes whatever the engine and hash are. */
+export function replayFile(text: string): Replayed {
+  const read = parseSaved(text)
+  if (!read.ok) throw new Error(read.error)
+  const saved = read.value
+  const inputs = inputsOf(saved, saved.branch)
+  const world = replay({ ...saved, inputs }, 0 as Micros)
+  if ("error" in world) throw new Error(world.error)
+  const [kernel] = world.kernels
+  assert(kernel && saved.outcomes, "the recording has outcomes")
+  const log = new IdentifierLog()
+  while (world.now < saved.now) {
+    world.run(Math.min(saved.now, world.now + stride) as Micros)
+    world.takeOutputs()
+    log.update(kernel)
+  }
+  const runner = kernel.overlook("director")[0] as DirectorState
+  return {
+    differences: compareOutcomes(saved.outcomes, kernel, inputs),
+    identifiers: log.identifiers,
+    points: viewPlay(runner, world.now, "lifted")?.points ?? 0,
+  }
+}
