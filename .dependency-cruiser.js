@@ -1,75 +1,86 @@
-// The rooms of src/ from the ground up. A room imports from lower layers only, never from a sibling in its own.
+// The modules of src/, lowest first. A module imports only from lower layers, never from another module in its own.
 const layers = [
   ["base"],
   ["cel"],
   ["sim", "api", "shell"],
   ["net", "config"],
   ["etcd", "client", "cloud", "terminal"],
-  ["containers", "etcdctl"],
+  ["containers", "etcdctl", "command-kit"],
   ["apiserver", "controllers", "scheduler", "kubelet", "addons", "kubectl", "operator", "traffic"],
-  ["autoscaler", "node-shell", "scenarios"],
+  ["autoscaler", "helm", "node-shell", "scenarios"],
+  ["kubeadm", "laptop"],
   ["cluster"],
-  ["why", "resilience"],
+  ["why", "resilience", "swarm"],
   ["lessons"],
+  ["protocol"],
   ["bridge", "messages"],
   ["serve", "tools"],
   ["ui", "embed", "cli", "bench"],
 ]
-const layerOf = (name) => layers.findIndex((layer) => layer.includes(name))
-const engineLayers = layers.slice(0, layerOf("bridge"))
+// The folders of src/bridge/, under the same rule.
+const bridgeLayers = [["observers"], ["shards"], ["history"], ["views", "grading"], ["worker"], ["fixtures"]]
 
-const rooms = (list) => `^src/(${list.flat(Infinity).join("|")})/`
-const engine = rooms(engineLayers)
-const actors = rooms(layers.slice(layerOf("etcd"), layerOf("scenarios")))
+const layerOf = (name) => layers.findIndex((layer) => layer.includes(name))
+const engineLayers = layers.slice(0, layerOf("protocol"))
+
+const modules = (list, root = "src") => `^${root}/(${list.flat(Infinity).join("|")})/`
+const engine = modules(engineLayers)
+const actors = modules([layers.slice(layerOf("etcd"), layerOf("scenarios")), "helm", "laptop"])
 const test = "\\.test\\.tsx?$"
 
-/** What `room` in layer `height` may see of src/: itself and what lies below. */
-function layerRule(room, height) {
-  return {
-    name: `layer-of-${room}`,
-    comment: `${room}/ imports from lower layers only (this file, top)`,
-    severity: "error",
-    from: { path: `^src/${room}/`, pathNot: test },
-    // What tests share builds the clusters of benches too.
-    to: { path: "^src/", pathNot: rooms([room, ...layers.slice(0, height), ...(room === "bench" ? ["testing"] : [])]) },
-  }
+/** The rules that let each folder of `root` import only itself and the layers below it. */
+function layerRules(root, folders) {
+  return folders.flatMap((layer, height) =>
+    layer.map((name) => ({
+      name: `layer-of-${name}`,
+      comment: `${root}/${name}/ imports only from lower layers (see the top of this file)`,
+      severity: "error",
+      from: { path: `^${root}/${name}/`, pathNot: test },
+      to: {
+        path: `^${root}/`,
+        // Benchmarks build their clusters with the shared test code.
+        pathNot: modules([name, folders.slice(0, height), name === "bench" ? "testing" : []], root),
+      },
+    })),
+  )
 }
 
 const directions = [
-  ...layers.flatMap((layer, height) => layer.map((room) => layerRule(room, height))),
+  ...layerRules("src", layers),
+  ...layerRules("src/bridge", bridgeLayers),
   {
-    name: "known-rooms",
-    comment: "Every folder and file of src/ has a place in the layers (this file, top)",
+    name: "known-modules",
+    comment: "Every folder and file of src/ has a place in the layers (see the top of this file)",
     severity: "error",
     from: {},
-    to: { path: "^src/", pathNot: rooms([layers, "testing"]) },
+    to: { path: "^src/", pathNot: modules([layers, "testing"]) },
   },
   {
-    name: "only-apiserver-knows-store",
+    name: "only-apiserver-imports-etcd",
     comment: "As in Kubernetes, only the API server and etcdctl talk to etcd; cluster/ puts the two together",
     severity: "error",
     from: {
       path: "^src/",
-      pathNot: [rooms(["etcd", "etcdctl", "apiserver", "cluster", "testing"]), "^src/containers/files/", test],
+      pathNot: [modules(["etcd", "etcdctl", "apiserver", "cluster", "testing"]), "^src/containers/files/", test],
     },
     to: { path: "^src/etcd/" },
   },
   {
-    name: "state-stays-home",
-    comment: "Actors share nothing: an actor's state.ts or x-state.ts is imported by its own room alone",
+    name: "state-is-private",
+    comment: "Actors share nothing: an actor's state.ts or x-state.ts is imported only by its own module",
     severity: "error",
     from: { path: "^src/([^/]+)/", pathNot: test },
     to: { path: [`${actors}state\\.ts$`, `${actors}.*[/-]state\\.ts$`], pathNot: "^src/$1/" },
   },
   {
     name: "page-through-bridge",
-    comment: "The page sees the engine through the bridge's handle and protocol alone, and says what these say of why",
+    comment: "The page reaches the engine only through the protocol and the worker's handle",
     severity: "error",
     from: { path: "^src/(ui|embed)/", pathNot: test },
     to: {
       path: "^src/",
       pathNot:
-        "^src/(ui|embed|base|messages)/|^src/bridge/protocol/|^src/bridge/grading/sheet\\.ts$|^src/bridge/worker/(handle|start-worker|sandboxed-worker)\\.ts$|^src/why/contract\\.ts$|^src/lessons/(content|progress|realign|step-ids|contract|expressions|walk|recap)\\.ts$",
+        "^src/(ui|embed|base|messages|protocol)/|^src/bridge/grading/sheet\\.ts$|^src/bridge/worker/(handle|start-worker|sandboxed-worker)\\.ts$|^src/why/contract\\.ts$|^src/lessons/(content|progress|realign|step-ids|contract|expressions|walk|recap)\\.ts$",
     },
   },
   {
@@ -77,11 +88,11 @@ const directions = [
     comment: "A test of the engine may build whole clusters, but needs no bridge and no page",
     severity: "error",
     from: { path: `${engine}.*${test}|^src/testing/` },
-    to: { path: "^src/", pathNot: rooms([engineLayers, "testing"]) },
+    to: { path: "^src/", pathNot: modules([engineLayers, "testing"]) },
   },
   {
     name: "testing-is-for-tests",
-    comment: "What tests and benches share is no part of the product",
+    comment: "The product does not import test code",
     severity: "error",
     from: { path: "^src/", pathNot: `${test}|^src/testing/|^src/bench/` },
     to: { path: `^src/testing/|${test}|^e2e/` },
@@ -91,7 +102,7 @@ const directions = [
 const packages = [
   {
     name: "engine-is-headless",
-    comment: "The engine knows neither Node nor the page's libraries",
+    comment: "The engine imports none of the page's libraries",
     severity: "error",
     from: { path: engine, pathNot: test },
     to: {
@@ -107,7 +118,7 @@ const packages = [
   },
   {
     name: "types-of-kubernetes-only",
-    comment: "kubernetes-models gives types; its classes and validators stay out of the bundle",
+    comment: "kubernetes-models provides only types; its classes and validators stay out of the bundle",
     severity: "error",
     from: { path: "^src/" },
     to: { path: "^node_modules/kubernetes-models/", dependencyTypesNot: ["type-only"] },
@@ -130,14 +141,14 @@ export default {
     ...packages,
     {
       name: "no-cycles",
-      comment: "Modules form no circle, types included",
+      comment: "There are no import cycles, not even of types",
       severity: "error",
       from: {},
       to: { circular: true },
     },
     {
       name: "resolvable",
-      comment: "Every import leads somewhere",
+      comment: "Every import resolves",
       severity: "error",
       from: {},
       to: { couldNotResolve: true },
@@ -145,9 +156,9 @@ export default {
   ],
   options: {
     doNotFollow: { path: "node_modules" },
-    // What test runs leave behind, a built page among it.
+    // Test output, which includes a built site.
     exclude: { path: "^e2e/output/" },
-    // Import directions hold for types too. TypeScript 7 has no compiler interface yet, so swc reads the files.
+    // Import directions hold for types too. TypeScript 7 has no compiler API yet, so swc reads the files.
     parser: "swc",
     tsPreCompilationDeps: true,
     enhancedResolveOptions: {

@@ -2,7 +2,7 @@
 import type { Page } from "playwright"
 import type { JsonObject } from "../src/base/json.ts"
 import { seconds, type Micros } from "../src/base/time.ts"
-import type { Action, Answer, Frame, Order } from "../src/bridge/protocol/protocol.ts"
+import type { Action, Answer, Frame, Order } from "../src/protocol/protocol.ts"
 
 /** What the init script adds to the page. */
 declare const engine: { send(order: Order): void; frame?: Frame; boots: number }

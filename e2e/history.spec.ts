@@ -1,6 +1,6 @@
 import { expect, test, type Page } from "@playwright/test"
 import type { Micros } from "../src/base/time.ts"
-import type { Action, Recorded } from "../src/bridge/protocol/protocol.ts"
+import type { Action, Recorded } from "../src/protocol/protocol.ts"
 import { replay } from "../src/cluster/cluster.ts"
 import type { Recording } from "../src/sim/recording.ts"
 

@@ -1,7 +1,7 @@
 // Pods of every look and Services in front of them, for the still scene.
 import { seconds } from "../../src/base/time.ts"
-import type { Look, PodView, ResourceView } from "../../src/bridge/protocol/protocol.ts"
-import type { GraphObject, ObjectGraph } from "../../src/bridge/protocol/diagram.ts"
+import type { Look, PodView, ResourceView } from "../../src/protocol/protocol.ts"
+import type { GraphObject, ObjectGraph } from "../../src/protocol/diagram.ts"
 
 const statuses: Readonly<Record<Look, string>> = {
   ready: "Running",

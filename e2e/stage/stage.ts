@@ -1,6 +1,6 @@
 // The page in front of a still scene that shows every sign at once, so that their look can be checked. For tests alone.
 import { micros, seconds, type Micros } from "../../src/base/time.ts"
-import type { Answer, Frame, Hop, HostView, Line, NodeView } from "../../src/bridge/protocol/protocol.ts"
+import type { Answer, Frame, Hop, HostView, Line, NodeView } from "../../src/protocol/protocol.ts"
 import "../../src/ui/style.css"
 import { StagedTime } from "./time.ts"
 import { graphOf, pods, resources } from "./pods.ts"

@@ -1,7 +1,7 @@
 // Time in the still scene: it shows any moment of its branches, and begins new ones; what there is to see stays the same.
 import { micros, seconds, type Micros } from "../../src/base/time.ts"
-import type { Answer, Frame, Line, Order } from "../../src/bridge/protocol/protocol.ts"
-import type { BranchView, Compared, Curve, TimelineView } from "../../src/bridge/protocol/time.ts"
+import type { Answer, Frame, Line, Order } from "../../src/protocol/protocol.ts"
+import type { BranchView, Compared, Curve, TimelineView } from "../../src/protocol/time.ts"
 
 const stretch = seconds(5)
 

@@ -1,7 +1,7 @@
 // Traffic in the still scene: nobody sends anything until the page asks for it; then node-2's crash is ten minutes of it.
 import { micros, seconds } from "../../src/base/time.ts"
-import type { Frame, HostView, Order } from "../../src/bridge/protocol/protocol.ts"
-import type { FlowView, PathView, SpanView, TrafficInput } from "../../src/bridge/protocol/traffic.ts"
+import type { Frame, HostView, Order } from "../../src/protocol/protocol.ts"
+import type { FlowView, PathView, SpanView, TrafficInput } from "../../src/protocol/traffic.ts"
 
 const crashedAt = 540
 const users: HostView = {

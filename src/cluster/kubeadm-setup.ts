@@ -15,9 +15,9 @@ import {
   kubeadmConfigObjects,
   kubeletConfigObjects,
   nodeTokenGroup,
-} from "../node-shell/kubeadm/cluster-objects.ts"
-import { publicKeyPin } from "../node-shell/kubeadm/join-command.ts"
-import { tokenUsages } from "../node-shell/kubeadm/token.ts"
+} from "../kubeadm/cluster-objects.ts"
+import { publicKeyPin } from "../kubeadm/join-command.ts"
+import { tokenUsages } from "../kubeadm/token.ts"
 import type { Host } from "../sim/host.ts"
 import type { HostSpec, MachineImage, Unit } from "../sim/types.ts"
 import { clusterSettingsOf } from "./hosts.ts"

@@ -1,5 +1,5 @@
 import { node } from "../node-shell/console.ts"
-import { kubeadmWith } from "../node-shell/kubeadm/kubeadm.ts"
+import { kubeadmWith } from "../kubeadm/kubeadm.ts"
 import type { Machine } from "../terminal/machine.ts"
 import { terminalOn } from "../terminal/terminal.ts"
 import { essentialAddons } from "./addons/essential.ts"

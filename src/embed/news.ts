@@ -1,4 +1,4 @@
-import type { ClusterNews } from "../bridge/protocol/embed.ts"
+import type { ClusterNews } from "../protocol/embed.ts"
 
 /** What each sort of news holds, by an example. */
 const examples: { readonly [T in ClusterNews["type"]]: Omit<Extract<ClusterNews, { type: T }>, "type"> } = {

@@ -1,5 +1,5 @@
 // The script of a SCORM package's launch page: it reports the embedded cluster's result to the LMS.
-import type { ClusterNews } from "../bridge/protocol/embed.ts"
+import type { ClusterNews } from "../protocol/embed.ts"
 import { scormMessages } from "../messages/course.ts"
 import { startSession, type ScormApi } from "./scorm-session.ts"
 

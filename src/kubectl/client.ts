@@ -8,8 +8,8 @@ import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
 import { streamProtocol } from "../net/exec.ts"
 import type { HttpResponse } from "../net/http.ts"
-import { complain, type Outcome, type Request, type Run } from "./asks.ts"
-import { CommandError, type Trouble } from "./errors.ts"
+import { complain, type Outcome, type Request, type Run } from "../command-kit/asks.ts"
+import { CommandError, type Trouble } from "../command-kit/errors.ts"
 import type { Connection } from "./kubeconfig.ts"
 
 export type Query = Parameters<typeof queryText>[0]

@@ -1,8 +1,8 @@
 import type { Release } from "../base/release.ts"
-import type { Run } from "./asks.ts"
+import type { Run } from "../command-kit/asks.ts"
 import type { Client } from "./client.ts"
 import type { Discovery } from "./discovery.ts"
-import type { Flag, Flags } from "./flags.ts"
+import type { Flag, Flags } from "../command-kit/flags.ts"
 import { connectionFlags } from "./kubeconfig.ts"
 
 /** One of kubectl's commands: a file each, listed in commands/index.ts. */

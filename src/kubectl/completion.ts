@@ -2,7 +2,7 @@ import type { ResourceType } from "../api/resource-type.ts"
 import { commonFlags, type Command } from "./command.ts"
 import { commands } from "./commands/index.ts"
 import type { ServedTypes } from "./discovery.ts"
-import type { Flag } from "./flags.ts"
+import type { Flag } from "../command-kit/flags.ts"
 
 /** What may stand at the end of a line; `what` says what it is. */
 export interface Candidate {

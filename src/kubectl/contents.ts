@@ -1,9 +1,9 @@
 import { isEnvironmentName } from "../api/names.ts"
 import { goQuote } from "../api/go-text.ts"
-import { readFile, readFolder, type FileContent, type FileProblem, type Run } from "./asks.ts"
+import { readFile, readFolder, type FileContent, type FileProblem, type Run } from "../command-kit/asks.ts"
 import type { Call } from "./command.ts"
-import { refuse } from "./errors.ts"
-import type { Flag } from "./flags.ts"
+import { refuse } from "../command-kit/errors.ts"
+import type { Flag } from "../command-kit/flags.ts"
 
 /** How `kubectl create configmap` and `secret generic` are told what they are to hold. */
 export const contentFlags: readonly Flag[] = [

@@ -1,11 +1,11 @@
 import { textAt } from "../base/json-path.ts"
 import { milliValue, parseQuantity, wholeValue } from "../base/quantity.ts"
 import type { JsonObject } from "../base/json.ts"
-import { complain, type Run } from "./asks.ts"
+import { complain, type Run } from "../command-kit/asks.ts"
 import type { Call } from "./command.ts"
 import { fromBase64 } from "../base/base64.ts"
 import { compiledIn } from "./discovery.ts"
-import { listedText } from "./errors.ts"
+import { listedText } from "../command-kit/errors.ts"
 import type { Subject } from "./each.ts"
 import { byText } from "../api/go-json.ts"
 

@@ -2,7 +2,7 @@ import type { ResourceType } from "../api/resource-type.ts"
 import type { ApiObject } from "../api/meta.ts"
 import { goQuote } from "../api/go-text.ts"
 import type { Labels, SelectorObject } from "../api/selectors.ts"
-import { refuse } from "./errors.ts"
+import { refuse } from "../command-kit/errors.ts"
 
 /** What an object says of the Pods behind it: parts of a Pod, a Service or what has a Pod template. */
 interface Exposable extends ApiObject {

@@ -1,7 +1,7 @@
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import { textAt } from "../base/json-path.ts"
-import { refuse } from "./errors.ts"
-import type { Flag, Flags } from "./flags.ts"
+import { refuse } from "../command-kit/errors.ts"
+import type { Flag, Flags } from "../command-kit/flags.ts"
 
 export const impersonationFlags: readonly Flag[] = [
   { name: "as", type: "text" },

@@ -1,6 +1,6 @@
 import type { Json, JsonObject } from "../base/json.ts"
-import type { FileProblem, Run } from "./asks.ts"
-import { refuse } from "./errors.ts"
+import type { FileProblem, Run } from "../command-kit/asks.ts"
+import { refuse } from "../command-kit/errors.ts"
 import { namedIn, sections, type ConfigFile, type Kubeconfig, type Named, type Section } from "./kubeconfig.ts"
 import { toYaml } from "../api/yaml-writer.ts"
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest"
 import { instant } from "../base/instant.ts"
 import type { JsonObject } from "../base/json.ts"
 import { stillStore } from "../testing/still-store.ts"
-import type { Request } from "./asks.ts"
+import type { Request } from "../command-kit/asks.ts"
 import { runAgainst } from "./drive.ts"
 
 const config: JsonObject = {

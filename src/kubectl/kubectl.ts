@@ -1,6 +1,6 @@
 import { simulatedRelease, type Release } from "../base/release.ts"
 import { goQuote } from "../api/go-text.ts"
-import { complain, print, type Run } from "./asks.ts"
+import { complain, print, type Run } from "../command-kit/asks.ts"
 import { Client } from "./client.ts"
 import {
   commonFlags,
@@ -13,8 +13,8 @@ import {
 } from "./command.ts"
 import { commands } from "./commands/index.ts"
 import { Discovery } from "./discovery.ts"
-import { CommandError, complaintText, refuse } from "./errors.ts"
-import { parseFlags } from "./flags.ts"
+import { CommandError, complaintText, refuse } from "../command-kit/errors.ts"
+import { parseFlags } from "../command-kit/flags.ts"
 import { kustomizationAsFilename } from "./kustomize/command.ts"
 import { adviseOnDryRun } from "./output.ts"
 import { connect, unconnected } from "./kubeconfig.ts"
@@ -186,4 +186,14 @@ function distance(a: string, b: string): number {
     row = next
   }
   return row[b.length] as number
+}
+
+/** Whether the arguments read a manifest from standard input, in any spelling of `-f -`. */
+export function readsManifest(args: readonly string[]): boolean {
+  return args.some(
+    (arg, i) =>
+      /^(-f|--filename=?)-$/.test(arg) ||
+      /^-f=-$/.test(arg) ||
+      (arg === "-" && ["-f", "--filename"].includes(args[i - 1] ?? "")),
+  )
 }

@@ -1,5 +1,5 @@
-import type { Run } from "./asks.ts"
-import { refuse } from "./errors.ts"
+import type { Run } from "../command-kit/asks.ts"
+import { refuse } from "../command-kit/errors.ts"
 
 /** Linux's range of ephemeral ports. */
 const ephemeral = { first: 32_768, count: 28_232 }

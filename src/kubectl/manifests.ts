@@ -6,10 +6,10 @@ import { failure } from "../api/status.ts"
 import { readDocuments } from "../api/yaml.ts"
 import { complaint } from "../api/yaml-words.ts"
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
-import { isUrl, readFile, readFolder, type Run } from "./asks.ts"
+import { isUrl, readFile, readFolder, type Run } from "../command-kit/asks.ts"
 import type { Call } from "./command.ts"
 import { compiledTypes } from "./discovery.ts"
-import { CommandError, listedText, refuse, type Trouble } from "./errors.ts"
+import { CommandError, listedText, refuse, type Trouble } from "../command-kit/errors.ts"
 import { buildKustomization } from "./kustomize/build.ts"
 
 /** An object that a text holds, ready for its request. */

@@ -1,9 +1,9 @@
 import { formatMicroTime } from "../base/instant.ts"
 import type { GroupKind } from "../api/meta.ts"
 import type { Json, JsonObject } from "../base/json.ts"
-import { complain, instantNow, print, type Run } from "./asks.ts"
+import { complain, instantNow, print, type Run } from "../command-kit/asks.ts"
 import type { Call } from "./command.ts"
-import { refuse } from "./errors.ts"
+import { refuse } from "../command-kit/errors.ts"
 import { printerOf, printed, type FieldOrder } from "./printers.ts"
 
 export type DryRun = "none" | "client" | "server"

@@ -9,8 +9,8 @@ import { readDocuments } from "../api/yaml.ts"
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import type { Call } from "./command.ts"
 import { compiledIn } from "./discovery.ts"
-import { refuse } from "./errors.ts"
-import type { Flag } from "./flags.ts"
+import { refuse } from "../command-kit/errors.ts"
+import type { Flag } from "../command-kit/flags.ts"
 
 export const overrideFlags: readonly Flag[] = [
   { name: "overrides", type: "text" },

@@ -1,4 +1,4 @@
-import { refuse } from "./errors.ts"
+import { refuse } from "../command-kit/errors.ts"
 
 /** Words that set (`key=value`) or take away (`key-`) entries of a map. */
 export interface Pairs {

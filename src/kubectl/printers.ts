@@ -1,8 +1,8 @@
 import { goQuote } from "../api/go-text.ts"
 import type { Json } from "../base/json.ts"
-import { print, readFile, type Run } from "./asks.ts"
+import { print, readFile, type Run } from "../command-kit/asks.ts"
 import type { Call } from "./command.ts"
-import { refuse } from "./errors.ts"
+import { refuse } from "../command-kit/errors.ts"
 import { withoutManagedFields } from "../base/managed-fields.ts"
 import {
   columnsOfFile,
@@ -13,8 +13,8 @@ import {
   type CustomColumn,
 } from "./print/custom-columns.ts"
 import { goText } from "../api/go-values.ts"
-import { GoTemplate } from "./print/go-template/execute.ts"
-import { TemplateError } from "./print/go-template/nodes.ts"
+import { GoTemplate } from "../command-kit/go-template/execute.ts"
+import { TemplateError } from "../command-kit/go-template/nodes.ts"
 import { goJson, goJsonIndented, goJsonOfTypeIndented, sorted } from "../api/go-json.ts"
 import { JsonPath, whyNotExecuted } from "../api/jsonpath/evaluate.ts"
 import { JsonPathError } from "../api/jsonpath/nodes.ts"

@@ -1,5 +1,5 @@
 import { parseQuantity } from "../base/quantity.ts"
-import { refuse } from "./errors.ts"
+import { refuse } from "../command-kit/errors.ts"
 
 /** Reads `cpu=1,memory=64Mi`; amounts stay as they are written. */
 export function quantitiesOf(text: string, why: (wrong: string) => string): Readonly<Record<string, string>> {

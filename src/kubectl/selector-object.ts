@@ -2,7 +2,7 @@ import { parseLabelSelector } from "../api/label-parser.ts"
 import type { Requirement } from "../api/selectors.ts"
 import { goQuote } from "../api/go-text.ts"
 import type { JsonObject } from "../base/json.ts"
-import { refuse } from "./errors.ts"
+import { refuse } from "../command-kit/errors.ts"
 import { inKeyOrder } from "./generate.ts"
 
 /** A selector's text as the object that a spec has. Upstream: metav1.ParseToLabelSelector. */

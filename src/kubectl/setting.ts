@@ -1,7 +1,7 @@
 import { diffStrategic } from "../api/patch/strategic-diff.ts"
 import { definitionOf, patchSchemaOf } from "../api/schema/definition.ts"
 import { isObject, type JsonObject } from "../base/json.ts"
-import type { Run } from "./asks.ts"
+import type { Run } from "../command-kit/asks.ts"
 import { allFlag, dryRunFlag, filenameFlags, outputFlag, selectorFlag, type Call } from "./command.ts"
 import { builtIn } from "./discovery.ts"
 import {
@@ -13,8 +13,8 @@ import {
   strategic,
   type Subject,
 } from "./each.ts"
-import { CommandError, listedText, refuse, wrapped, type Trouble } from "./errors.ts"
-import type { Flag } from "./flags.ts"
+import { CommandError, listedText, refuse, wrapped, type Trouble } from "../command-kit/errors.ts"
+import type { Flag } from "../command-kit/flags.ts"
 import { dryRunOf, report } from "./output.ts"
 import { podSpecPath } from "./pod-templates.ts"
 import { asTyped } from "./typed.ts"

@@ -1,6 +1,6 @@
 import { goQuote } from "../api/go-text.ts"
 import { isLabelValue, isQualifiedName } from "../api/names.ts"
-import { refuse } from "./errors.ts"
+import { refuse } from "../command-kit/errors.ts"
 
 /** A mark on a node that keeps Pods away, as a spec has it. */
 export interface Taint {

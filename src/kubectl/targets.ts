@@ -1,10 +1,10 @@
 import { goQuote } from "../api/go-text.ts"
 import type { ResourceType } from "../api/resource-type.ts"
 import type { ApiObject } from "../api/meta.ts"
-import type { Run } from "./asks.ts"
+import type { Run } from "../command-kit/asks.ts"
 import type { Query } from "./client.ts"
 import type { Call } from "./command.ts"
-import { refuse } from "./errors.ts"
+import { refuse } from "../command-kit/errors.ts"
 
 /** What a command line names: objects by name, or all of some kinds (that a selector takes). */
 export type Named =

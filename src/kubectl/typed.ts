@@ -2,7 +2,7 @@ import { decodeObject } from "../api/schema/decode.ts"
 import type { ResourceType } from "../api/resource-type.ts"
 import type { JsonObject } from "../base/json.ts"
 import { builtIn } from "./discovery.ts"
-import { refuse } from "./errors.ts"
+import { refuse } from "../command-kit/errors.ts"
 
 /**
  * An object as it is once it was read into the type that kubectl was built with: unknown fields are gone, and what is always written is

@@ -1,7 +1,7 @@
 import { goQuote } from "../api/go-text.ts"
 import type { Call } from "./command.ts"
-import { refuse } from "./errors.ts"
-import type { Flag } from "./flags.ts"
+import { refuse } from "../command-kit/errors.ts"
+import type { Flag } from "../command-kit/flags.ts"
 
 export const validateFlag: Flag = { name: "validate", type: "text", lone: "strict" }
 

@@ -1,10 +1,10 @@
 import { collectionPath, queryText } from "../api/path.ts"
 import type { ApiObject, List, WatchEvent } from "../api/meta.ts"
 import { seconds, type Micros } from "../base/time.ts"
-import { instantNow, nextOf, week, type Run, type Told } from "./asks.ts"
+import { instantNow, nextOf, week, type Run, type Told } from "../command-kit/asks.ts"
 import type { Attempt } from "./client.ts"
 import type { Call } from "./command.ts"
-import { CommandError, type Trouble } from "./errors.ts"
+import { CommandError, type Trouble } from "../command-kit/errors.ts"
 import type { Target } from "./targets.ts"
 
 /** What a wait may do, event by event: `true` ends it. */

@@ -1,4 +1,4 @@
-import type { Ability, Finding } from "../cluster/abilities/contract.ts"
+import type { Ability, Finding } from "../resilience/failure-impact/contract.ts"
 
 /** What a cluster can do, and what was seen when it was tried. */
 const found: Readonly<Record<Finding["say"], string>> = {

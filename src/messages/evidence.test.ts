@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { describe, expect, it } from "vitest"
 import { minutes, seconds } from "../base/time.ts"
-import { swarm } from "../cluster/swarm/swarm.ts"
+import { swarm } from "../swarm/swarm.ts"
 import type { Evidence } from "../sim/types.ts"
 import { Witness } from "../testing/causes.ts"
 import { Lab, nginx } from "../testing/lab.ts"

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest"
 import type { JsonObject } from "../base/json.ts"
-import { viewHosts } from "../bridge/views/host-view.ts"
+import { viewHosts } from "../bridge/observers/host-view.ts"
 import { StoryScript } from "../testing/story-script.ts"
 import { openCatalogue } from "./catalogue.ts"
 import { storyText } from "./story-text.ts"

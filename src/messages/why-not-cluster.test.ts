@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { viewHosts } from "../bridge/views/host-view.ts"
+import { viewHosts } from "../bridge/observers/host-view.ts"
 import { minutes, seconds } from "../base/time.ts"
 import { deployments, Lab, nginx } from "../testing/lab.ts"
 import type { Reason } from "../why/contract.ts"

@@ -1,5 +1,4 @@
-import { kubectl } from "../kubectl/kubectl.ts"
-import { readsManifest } from "../kubectl/laptop.ts"
+import { kubectl, readsManifest } from "../kubectl/kubectl.ts"
 import type { CallProgram } from "../terminal/machine.ts"
 import { nodeProgram } from "./node-program.ts"
 

@@ -6,7 +6,7 @@ import { isFailure } from "../api/status.ts"
 import { resourcesOf } from "../apiserver/resources.ts"
 import { answerStill, type StillObjects } from "../apiserver/still.ts"
 import type { Json } from "../base/json.ts"
-import type { Outcome, Request } from "../kubectl/asks.ts"
+import type { Outcome, Request } from "../command-kit/asks.ts"
 
 const resources = resourcesOf(builtinRegistry)
 

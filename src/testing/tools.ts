@@ -3,8 +3,8 @@ import { spawnSync } from "node:child_process"
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { dirname, join, relative } from "node:path"
-import type { Run } from "../kubectl/asks.ts"
-import { joinPath } from "../kubectl/paths.ts"
+import type { Run } from "../command-kit/asks.ts"
+import { joinPath } from "../command-kit/paths.ts"
 
 /** Texts by relative path. */
 export type Files = Record<string, string>

@@ -89,36 +89,38 @@ test("import directions refuse upward, sideways, roundabout and foreign imports,
   const importing = (...from: string[]) =>
     from.map((path, i) => `export type { Value as V${i} } from "${path}"\n`).join("")
   for (const path of [
-    "etcd/door.ts",
+    "etcd/member.ts",
     "kubelet/kubelet-state.ts",
     "kubelet/kubelet.ts",
     "cluster/world.ts",
-    "bridge/protocol/protocol.ts",
+    "protocol/protocol.ts",
     "bridge/worker/pacer.ts",
     "elsewhere/a.ts",
   ])
     write(`src/${path}`, value)
-  write("src/kubectl/get.ts", importing("../etcd/door.ts", "../kubelet/kubelet.ts", "../cluster/world.ts"))
+  write("src/kubectl/get.ts", importing("../etcd/member.ts", "../kubelet/kubelet.ts", "../cluster/world.ts"))
   write(
     "src/cluster/b.ts",
-    importing("../kubelet/kubelet-state.ts", "../kubelet/kubelet.ts", "../etcd/door.ts", "../elsewhere/a.ts"),
+    importing("../kubelet/kubelet-state.ts", "../kubelet/kubelet.ts", "../etcd/member.ts", "../elsewhere/a.ts"),
   )
+  write("src/bridge/history/d.ts", importing("../worker/pacer.ts"))
   write("src/scheduler/a.ts", 'import type { B } from "./b.ts"\nexport type A = B | 1\n')
   write("src/scheduler/b.ts", 'import type { A } from "./a.ts"\nexport type B = A[]\n')
-  write("src/ui/c.ts", importing("../bridge/protocol/protocol.ts", "../bridge/worker/pacer.ts", "../cluster/world.ts"))
+  write("src/ui/c.ts", importing("../protocol/protocol.ts", "../bridge/worker/pacer.ts", "../cluster/world.ts"))
   const found = run("depcruise", ["src", "--config", ".dependency-cruiser.js"])
     .match(/error .*/g)
     ?.map((line) => line.slice(6))
     .sort()
   expect(found).toEqual([
-    "known-rooms: src/cluster/b.ts → src/elsewhere/a.ts",
+    "known-modules: src/cluster/b.ts → src/elsewhere/a.ts",
     "layer-of-cluster: src/cluster/b.ts → src/elsewhere/a.ts",
+    "layer-of-history: src/bridge/history/d.ts → src/bridge/worker/pacer.ts",
     "layer-of-kubectl: src/kubectl/get.ts → src/cluster/world.ts",
     "layer-of-kubectl: src/kubectl/get.ts → src/kubelet/kubelet.ts",
     "no-cycles: src/scheduler/a.ts → ",
-    "only-apiserver-knows-store: src/kubectl/get.ts → src/etcd/door.ts",
+    "only-apiserver-imports-etcd: src/kubectl/get.ts → src/etcd/member.ts",
     "page-through-bridge: src/ui/c.ts → src/bridge/worker/pacer.ts",
     "page-through-bridge: src/ui/c.ts → src/cluster/world.ts",
-    "state-stays-home: src/cluster/b.ts → src/kubelet/kubelet-state.ts",
+    "state-is-private: src/cluster/b.ts → src/kubelet/kubelet-state.ts",
   ])
 })

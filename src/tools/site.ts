@@ -18,7 +18,7 @@ export function site(): Plugin {
     async writeBundle() {
       const write = (name: string, text: string): void => writeFileSync(join(folder, name), text)
       write("embed.js", await embedScript())
-      write("embed.d.ts", read("src/bridge/protocol/embed.ts"))
+      write("embed.d.ts", read("src/protocol/embed.ts"))
       // Vite lists the licenses of bundled code, but not of assets.
       write("quickjs-license.txt", read("node_modules/quickjs-wasi/LICENSE"))
       write("scorm.js", await classic(join(root, "src/embed/scorm.ts")))

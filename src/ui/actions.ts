@@ -1,4 +1,4 @@
-import type { MachineAction, HostView, ProcessView } from "../bridge/protocol/protocol.ts"
+import type { MachineAction, HostView, ProcessView } from "../protocol/protocol.ts"
 
 /** What can be done to a machine in the condition that it is in. */
 export function hostActions({ name, condition, cut }: Pick<HostView, "name" | "condition" | "cut">): MachineAction[] {

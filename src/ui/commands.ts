@@ -1,4 +1,4 @@
-import type { KindFacts } from "../bridge/protocol/protocol.ts"
+import type { KindFacts } from "../protocol/protocol.ts"
 
 /** What of an object its commands depend on: every view has it, or can say it. */
 export interface Commandable {

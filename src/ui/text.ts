@@ -1,4 +1,4 @@
-import type { RefusalReason } from "../bridge/protocol/refusal.ts"
+import type { RefusalReason } from "../protocol/refusal.ts"
 import { en } from "../messages/en.ts"
 import { openTexts, sayText, type Text } from "../messages/say.ts"
 

@@ -9,7 +9,7 @@ import { studentSeed } from "../../scenarios/exam.ts"
 import { linesOfPlay } from "../../why/lines/plays.ts"
 import { examText, scenarioOf, takeExam } from "../fixtures/exam.ts"
 import { encodeLink } from "../history/link.ts"
-import type { GradedRun } from "../protocol/grading.ts"
+import type { GradedRun } from "../../protocol/grading.ts"
 import { grade } from "./grade.ts"
 import { gradeAll, notesOf, sheetCsv } from "./sheet.ts"
 

@@ -9,7 +9,7 @@ import type { Topology } from "../../cluster/topology.ts"
 import type { PlayInput } from "../../scenarios/inputs.ts"
 import type { Input, Saved } from "../../sim/recording.ts"
 import { decodeLink } from "../history/link.ts"
-import type { ExamResult } from "../protocol/grading.ts"
+import type { ExamResult } from "../../protocol/grading.ts"
 
 /** The input that starts a scenario. */
 export type Start = Extract<PlayInput, { readonly type: "play/start" }>

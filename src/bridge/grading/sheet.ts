@@ -1,7 +1,7 @@
 // Shared by the page and the CLI, so it imports nothing of the engine.
 import { formatDuration } from "../../base/duration.ts"
 import { seconds } from "../../base/time.ts"
-import type { Grade, GradedGoal, GradeRequest, Submission } from "../protocol/grading.ts"
+import type { Grade, GradedGoal, GradeRequest, Submission } from "../../protocol/grading.ts"
 
 /** A thread that grades one submission at a time. `grade` rejects if the thread dies. */
 export interface Grader {

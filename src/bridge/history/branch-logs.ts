@@ -1,7 +1,7 @@
 import { never, type Micros } from "../../base/time.ts"
 import { Annals } from "./event-log.ts"
 import type { Branch } from "./branches.ts"
-import type { BranchView, TimelineView } from "../protocol/time.ts"
+import type { BranchView, TimelineView } from "../../protocol/time.ts"
 
 /** The annals of all branches. What a branch shares with another one need not be told again: it is copied. */
 export class Archive {

@@ -3,7 +3,7 @@ import { never, type Micros } from "../../base/time.ts"
 import { branchesMax, branchNameMax } from "../../cluster/recording/limits.ts"
 import type { Input } from "../../sim/recording.ts"
 import type { Moment } from "../shards/sharded-world.ts"
-import type { SavedBranch } from "../protocol/time.ts"
+import type { SavedBranch } from "../../protocol/time.ts"
 
 /** One past of a world: what it was given, and how far it has been run. A branch and its parent share their first inputs. */
 export interface Branch {

@@ -5,8 +5,8 @@ import { lineText } from "../../messages/say.ts"
 import type { Question, Story } from "../../why/contract.ts"
 import { Page } from "../fixtures/page.ts"
 import { web } from "../fixtures/web.ts"
-import type { Answer, Frame, Line, Order, PodView } from "../protocol/protocol.ts"
-import type { Explained, SavedAnswer } from "../protocol/time.ts"
+import type { Answer, Frame, Line, Order, PodView } from "../../protocol/protocol.ts"
+import type { Explained, SavedAnswer } from "../../protocol/time.ts"
 
 openCatalogue()
 const second = (at: number): Micros => micros(at * 1_000_000)

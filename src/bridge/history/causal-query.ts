@@ -15,8 +15,8 @@ import { storyOf } from "../../why/story.ts"
 import { localOf, type Chronicle } from "./history.ts"
 import type { Engine } from "../shards/sharded-world.ts"
 import { listen, type Heard } from "./write-listener.ts"
-import type { Playbill } from "../worker/scenario-runs.ts"
-import type { PlayView } from "../protocol/scenario.ts"
+import type { Playbill } from "./scenario-runs.ts"
+import type { PlayView } from "../../protocol/scenario.ts"
 
 /** A stretch of the past that somebody has listened to, and how to go back in it. */
 interface Memory extends Heard {

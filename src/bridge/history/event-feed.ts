@@ -3,8 +3,10 @@ import { nothing, type EventId } from "../../sim/types.ts"
 import type { Told } from "../../why/lines/plays.ts"
 import type { Said } from "../../why/said.ts"
 import type { Annals } from "./event-log.ts"
-import type { Line } from "../protocol/protocol.ts"
-import { skipMinutes } from "../worker/timing.ts"
+import type { Line } from "../../protocol/protocol.ts"
+
+/** How far a skip searches, in simulated minutes. If it finds nothing, it stops there and says so. */
+export const skipMinutes = { interesting: 60, busy: 10 } as const
 
 /** A skip to the next interesting event, or to the end of quiet time, found none. */
 export const nothingCame = (context: "interesting" | "busy"): Said => ({

@@ -4,7 +4,7 @@ import type { HostId } from "../../sim/types.ts"
 import { Annals, type Place } from "./event-log.ts"
 import { Archive } from "./branch-logs.ts"
 import type { Branch } from "./branches.ts"
-import type { Line } from "../protocol/protocol.ts"
+import type { Line } from "../../protocol/protocol.ts"
 
 const place = (at: number, from = 1, seq = 1): Place => ({ at: micros(at), from: from as HostId, seq })
 const line = (id: number, at: number, interesting = false): Line => ({

@@ -1,7 +1,7 @@
 import { never, type Micros } from "../../base/time.ts"
 import type { Event } from "../../sim/types.ts"
-import type { Line } from "../protocol/protocol.ts"
-import type { Curve, TimelineView } from "../protocol/time.ts"
+import type { Line } from "../../protocol/protocol.ts"
+import type { Curve, TimelineView } from "../../protocol/time.ts"
 
 /** An event's place in the total order. */
 export type Place = Pick<Event, "at" | "from" | "seq">

@@ -5,13 +5,13 @@ import type { Trace } from "../../sim/causes.ts"
 import type { ActorId, Body, EventId } from "../../sim/types.ts"
 import { Branches, type Branch } from "./branches.ts"
 import { Engine, type Meter, type Moment, type Spread } from "../shards/sharded-world.ts"
-import type { Chain } from "../views/causal-chain.ts"
-import type { LogWanted } from "../views/log-watch.ts"
+import type { Chain } from "../observers/causal-chain.ts"
+import type { LogWanted } from "../observers/log-watch.ts"
 import { Moments } from "./checkpoints.ts"
-import type { HostView } from "../protocol/protocol.ts"
+import type { HostView } from "../../protocol/protocol.ts"
 import { LocalShard, type Look, type Shard } from "../shards/shard.ts"
-import type { SavedBranch } from "../protocol/time.ts"
-import type { FlowCourse } from "../protocol/traffic.ts"
+import type { SavedBranch } from "../../protocol/time.ts"
+import type { FlowCourse } from "../../protocol/traffic.ts"
 
 /** On the way to another moment: between two questions whether to go on, in events. */
 const eventsBetweenQuestions = 500

@@ -3,7 +3,7 @@ import { success, type Result } from "../../base/result.ts"
 import { parseSaved, readSaved } from "../../cluster/recording/read.ts"
 import { decodeLink, type Linked } from "./link.ts"
 import type { Saved } from "../../sim/recording.ts"
-import type { Source } from "../protocol/time.ts"
+import type { Source } from "../../protocol/time.ts"
 
 /** What a source holds; or why it can't be opened, in words. */
 export async function readSource(source: Source): Promise<Result<Linked>> {

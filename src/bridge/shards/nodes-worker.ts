@@ -1,12 +1,11 @@
 import { openCluster } from "../../cluster/cluster.ts"
 import { readTopology } from "../../cluster/topology.ts"
 import { Kernel } from "../../sim/kernel.ts"
-import type { Part } from "../worker/environment.ts"
 import { serveShard } from "./remote-shard.ts"
-import { LocalShard } from "./shard.ts"
+import { LocalShard, type ShardSetup } from "./shard.ts"
 
 /** What the nodes' worker is asked for each world: its part of it, served on `port`. */
-export interface NodesOrder extends Part {
+export interface NodesOrder extends ShardSetup {
   readonly port: MessagePort
 }
 

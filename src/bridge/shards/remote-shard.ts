@@ -3,11 +3,11 @@ import { deepFreeze } from "../../base/freeze.ts"
 import type { Micros } from "../../base/time.ts"
 import type { Trace } from "../../sim/causes.ts"
 import type { EventId, HostId } from "../../sim/types.ts"
-import type { Chain } from "../views/causal-chain.ts"
-import type { LogWanted } from "../views/log-watch.ts"
-import type { HostView } from "../protocol/protocol.ts"
+import type { Chain } from "../observers/causal-chain.ts"
+import type { LogWanted } from "../observers/log-watch.ts"
+import type { HostView } from "../../protocol/protocol.ts"
 import type { LocalShard, Look, Order, Shard, Standing } from "./shard.ts"
-import type { FlowCourse } from "../protocol/traffic.ts"
+import type { FlowCourse } from "../../protocol/traffic.ts"
 
 /** What is asked of a shard in another worker, and what comes back. */
 type Question =

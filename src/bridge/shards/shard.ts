@@ -1,3 +1,4 @@
+import type { JsonObject } from "../../base/json.ts"
 import { assert } from "../../base/assert.ts"
 import type { Json } from "../../base/json.ts"
 import type { Micros } from "../../base/time.ts"
@@ -6,13 +7,13 @@ import type { Input } from "../../sim/recording.ts"
 import { Causes, type Trace } from "../../sim/causes.ts"
 import { hostOf, nothing, type Event, type EventId, type Evidence, type HostId } from "../../sim/types.ts"
 import type { Scribe } from "../../why/scribe.ts"
-import { leadersOf, type Chain, type Flight } from "../views/causal-chain.ts"
-import { viewHosts } from "../views/host-view.ts"
-import { LogWatch, type LogLines, type LogWanted } from "../views/log-watch.ts"
-import type { Hop, HostView } from "../protocol/protocol.ts"
-import { isMessage, Tap } from "../views/message-tap.ts"
-import type { FlowCourse, TrafficView } from "../protocol/traffic.ts"
-import { coursesOf, TrafficWatch } from "../views/traffic-view.ts"
+import { leadersOf, type Chain, type Flight } from "../observers/causal-chain.ts"
+import { viewHosts } from "../observers/host-view.ts"
+import { LogWatch, type LogLines, type LogWanted } from "../observers/log-watch.ts"
+import type { Hop, HostView } from "../../protocol/protocol.ts"
+import { isMessage, Tap } from "../observers/message-tap.ts"
+import type { FlowCourse, TrafficView } from "../../protocol/traffic.ts"
+import { coursesOf, TrafficWatch } from "../observers/traffic-view.ts"
 
 /** Where a shard stands after it was asked to run. */
 export interface Standing {
@@ -23,6 +24,14 @@ export interface Standing {
   readonly count: number
   /** Messages for other shards. */
   readonly sent: readonly Event[]
+}
+
+/** The parameters from which another worker builds its shard of a world. */
+export interface ShardSetup {
+  readonly seed: number
+  readonly topology: JsonObject
+  readonly epochMicros: number
+  readonly shards: number
 }
 
 export interface Order {

@@ -5,11 +5,11 @@ import { withEvidence, type Step, type Trace } from "../../sim/causes.ts"
 import type { Input } from "../../sim/recording.ts"
 import { hostOf, type ActorId, type Body, type Event, type EventId, type HostId } from "../../sim/types.ts"
 import { windowEnds } from "../../sim/windows.ts"
-import { leadersOf, type Chain } from "../views/causal-chain.ts"
-import type { LogWanted } from "../views/log-watch.ts"
-import type { HostView } from "../protocol/protocol.ts"
+import { leadersOf, type Chain } from "../observers/causal-chain.ts"
+import type { LogWanted } from "../observers/log-watch.ts"
+import type { HostView } from "../../protocol/protocol.ts"
 import type { Look, Order, Shard, Standing } from "./shard.ts"
-import type { FlowCourse } from "../protocol/traffic.ts"
+import type { FlowCourse } from "../../protocol/traffic.ts"
 
 /** How the shards of a world lie apart. */
 export interface Spread {

@@ -3,8 +3,8 @@ import { expect, it } from "vitest"
 import { micros } from "../../base/time.ts"
 import { Page } from "../fixtures/page.ts"
 import { web } from "../fixtures/web.ts"
-import type { Answer, Frame } from "../protocol/protocol.ts"
-import type { SavedAnswer } from "../protocol/time.ts"
+import type { Answer, Frame } from "../../protocol/protocol.ts"
+import type { SavedAnswer } from "../../protocol/time.ts"
 import { caseCount } from "../../testing/case-count.ts"
 
 /** What a page shows after these answers: a frame says what changed. */

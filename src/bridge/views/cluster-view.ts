@@ -18,9 +18,9 @@ import { lineOfInput } from "../../why/lines/inputs.ts"
 import type { Said } from "../../why/said.ts"
 import type { Place } from "../history/event-log.ts"
 import type { Journal } from "../history/event-feed.ts"
-import { logPrefix, type LogWanted } from "./log-watch.ts"
+import { logPrefix, type LogWanted } from "../observers/log-watch.ts"
 import { Objects, type Told } from "./object-changes.ts"
-import type { HostView, ObjectView } from "../protocol/protocol.ts"
+import type { HostView, ObjectView } from "../../protocol/protocol.ts"
 import type { LocalShard } from "../shards/shard.ts"
 
 /** What is to be told, and by which event it came about. `input`: that it was told is counted apart, for inputs happen in all shards. */

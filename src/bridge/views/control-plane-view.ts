@@ -5,8 +5,8 @@ import { etcdCluster, everythingIn, objectAt, storeRevision } from "../../cluste
 import { storagePrefixes } from "../../etcdctl/registry-keys.ts"
 import type { Kernel } from "../../sim/kernel.ts"
 import { decisionsIn } from "../../why/not/seen.ts"
-import type { ControlPlaneView, EtcdView, SchedulingView } from "../protocol/diagram.ts"
-import { viewHost } from "./host-view.ts"
+import type { ControlPlaneView, EtcdView, SchedulingView } from "../../protocol/diagram.ts"
+import { viewHost } from "../observers/host-view.ts"
 import { modelTime } from "./pod-view.ts"
 import { viewRequests } from "./request-view.ts"
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest"
-import { viewHosts } from "./host-view.ts"
+import { viewHosts } from "../observers/host-view.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
 import { sayLine } from "../../messages/say.ts"
 import { actorId, outside, type Body } from "../../sim/types.ts"

@@ -2,8 +2,8 @@ import { expect, test, vi } from "vitest"
 import type { JsonObject } from "../../base/json.ts"
 import { seconds, type Micros } from "../../base/time.ts"
 import { Page } from "../fixtures/page.ts"
-import type { DiagramData, DiagramRequest } from "../protocol/diagram.ts"
-import type { Frame, Order } from "../protocol/protocol.ts"
+import type { DiagramData, DiagramRequest } from "../../protocol/diagram.ts"
+import type { Frame, Order } from "../../protocol/protocol.ts"
 import { ObjectIndex } from "./graph/object-index.ts"
 
 const everything: DiagramRequest = {

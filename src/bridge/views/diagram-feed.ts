@@ -1,6 +1,6 @@
 import type { Chronicle } from "../history/history.ts"
-import type { DiagramData, DiagramRequest } from "../protocol/diagram.ts"
-import type { Frame } from "../protocol/protocol.ts"
+import type { DiagramData, DiagramRequest } from "../../protocol/diagram.ts"
+import type { Frame } from "../../protocol/protocol.ts"
 import { viewControlPlane, viewEtcd } from "./control-plane-view.ts"
 import { desiredPods } from "./desired-pods.ts"
 import { viewGraph } from "./graph/graph.ts"

@@ -1,7 +1,7 @@
 import { isObject } from "../../base/json.ts"
 import type { Fault } from "../../scenarios/faults/fault.ts"
 import { faultKinds, faults } from "../../scenarios/faults/index.ts"
-import type { FaultFacts } from "../protocol/lesson.ts"
+import type { FaultFacts } from "../../protocol/lesson.ts"
 
 /** What the page has to know to offer faults: read from the faults themselves. */
 export const faultFacts = (): readonly FaultFacts[] => faultKinds.map((kind) => factsOf(kind, faults[kind]))

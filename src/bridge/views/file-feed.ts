@@ -1,4 +1,4 @@
-import type { FileChange } from "../protocol/protocol.ts"
+import type { FileChange } from "../../protocol/protocol.ts"
 
 /** Reports how the files on a disk differ from what the page was last sent. */
 export class FileFeed {

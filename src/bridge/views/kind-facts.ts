@@ -1,6 +1,6 @@
 import type { Kind } from "../../api/kind.ts"
 import { builtinRegistry } from "../../api/kinds/index.ts"
-import type { KindFacts } from "../protocol/protocol.ts"
+import type { KindFacts } from "../../protocol/protocol.ts"
 import { isPreferred } from "../../api/type-names.ts"
 
 /** What the page is told of every kind that the server keeps. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { seconds, type Micros } from "../../base/time.ts"
 import { Page } from "../fixtures/page.ts"
-import type { Frame } from "../protocol/protocol.ts"
+import type { Frame } from "../../protocol/protocol.ts"
 
 test("the page shows machines that form no cluster yet, and then the cluster that kubeadm creates", async () => {
   const page = await new Page(1).boot(1, { setup: "manual", nodes: 1 })

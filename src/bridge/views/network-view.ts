@@ -7,7 +7,7 @@ import type { HostNetwork } from "../../net/host-network.ts"
 import { checkPolicies, isolatedPod } from "../../net/policy-filter.ts"
 import type { PolicyDrop } from "../../net/policy-rules.ts"
 import type { Kernel } from "../../sim/kernel.ts"
-import type { DropView, Isolation, NetworkFacts, Peer, Reach } from "../protocol/network.ts"
+import type { DropView, Isolation, NetworkFacts, Peer, Reach } from "../../protocol/network.ts"
 import { ObjectIndex, pluralOf, podKey } from "./graph/object-index.ts"
 
 interface Node {

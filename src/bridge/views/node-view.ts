@@ -4,7 +4,7 @@ import type { JsonObject } from "../../base/json.ts"
 import type { Micros } from "../../base/time.ts"
 import { monitorGrace } from "../../controllers/node-lifecycle/health.ts"
 import { listAt, nameOf, textAt } from "../../base/json-path.ts"
-import type { ConditionView, NodeView } from "../protocol/protocol.ts"
+import type { ConditionView, NodeView } from "../../protocol/protocol.ts"
 
 /** A Node and its Lease, as the cluster believes it to be. */
 export function viewNode(node: JsonObject, lease: JsonObject | undefined, epochMicros: number): NodeView {

@@ -5,7 +5,7 @@ import type { ObjectChange } from "../../cluster/observe.ts"
 import { listAt, nameOf, textAt } from "../../base/json-path.ts"
 import { nodeStatus, viewNode } from "./node-view.ts"
 import { viewPod } from "./pod-view.ts"
-import type { NodeView, PodView, ResourceView } from "../protocol/protocol.ts"
+import type { NodeView, PodView, ResourceView } from "../../protocol/protocol.ts"
 import { viewResource } from "./resource-view.ts"
 import { isCustom, pageKey } from "../../cluster/store-keys.ts"
 

@@ -1,6 +1,6 @@
 import { everythingIn, isReplacedSince, storeRevision } from "../../cluster/observe.ts"
 import { localOf, type Chronicle } from "../history/history.ts"
-import type { OtherBranchView } from "../protocol/protocol.ts"
+import type { OtherBranchView } from "../../protocol/protocol.ts"
 import type { Engine } from "../shards/sharded-world.ts"
 import { viewEtcd } from "./control-plane-view.ts"
 import { viewGraph } from "./graph/graph.ts"

@@ -5,7 +5,7 @@ import {
   type Pod,
   type Probe,
 } from "../../api/kinds/core/pod/types.ts"
-import type { ContainerDetail, Look, PodDetail, VolumeDetail } from "../protocol/diagram.ts"
+import type { ContainerDetail, Look, PodDetail, VolumeDetail } from "../../protocol/diagram.ts"
 import { describeObject } from "./graph/graph.ts"
 import { containerProblem, statusOf } from "./graph/kinds/pod.ts"
 import { ObjectIndex, podKey } from "./graph/object-index.ts"

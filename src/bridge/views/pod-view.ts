@@ -5,7 +5,7 @@ import { controllerOf } from "../../api/meta.ts"
 import type { Micros } from "../../base/time.ts"
 import { assumptionOf } from "../../containers/images/stand-in-ports.ts"
 import { cellOf } from "./table-cells.ts"
-import type { Look, PodView } from "../protocol/protocol.ts"
+import type { Look, PodView } from "../../protocol/protocol.ts"
 
 /** A Pod as the cluster believes it to be. `nodeUnknown`: nobody has heard of its node for a grace period. */
 export function viewPod(key: string, pod: Pod, epochMicros: number, nodeUnknown: boolean): PodView {

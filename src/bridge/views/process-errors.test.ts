@@ -4,7 +4,7 @@ import { Laptop } from "../../testing/laptop.ts"
 import type { Reason } from "../../why/contract.ts"
 import { seenIn } from "../../why/not/seen.ts"
 import { waitsOf } from "../../why/not/waits.ts"
-import { viewHosts } from "./host-view.ts"
+import { viewHosts } from "../observers/host-view.ts"
 
 const errorsIn = (reasons: readonly Reason[]): readonly unknown[] =>
   reasons.flatMap(({ about, reasons: more }) => [...(about?.["error"] ? [about["error"]] : []), ...errorsIn(more)])

@@ -2,7 +2,7 @@ import type { AuditEntry } from "../../apiserver/audit.ts"
 import type { Kernel } from "../../sim/kernel.ts"
 import { auditedRequests, isRefused } from "../../why/audit.ts"
 import { stagesOf } from "../../why/request.ts"
-import type { RequestView } from "../protocol/diagram.ts"
+import type { RequestView } from "../../protocol/diagram.ts"
 
 const requestsMax = 20
 

@@ -7,7 +7,7 @@ import { revisionAnnotation } from "../../controllers/deployment/revisions.ts"
 import { cellOf } from "./table-cells.ts"
 import { listAt, numberAt, text, textAt } from "../../base/json-path.ts"
 import { modelTime } from "./pod-view.ts"
-import type { EndpointView, Look, ResourceView } from "../protocol/protocol.ts"
+import type { EndpointView, Look, ResourceView } from "../../protocol/protocol.ts"
 
 /** An object that is neither Pod nor Node. `slices`: the EndpointSlices of a Service. */
 export function viewResource(

@@ -4,11 +4,11 @@ import type { Input } from "../../sim/recording.ts"
 import { eventId, outside, type ActorId, type Event, type EventId } from "../../sim/types.ts"
 import { lineOfInput } from "../../why/lines/inputs.ts"
 import { localOf, type Chronicle } from "../history/history.ts"
-import type { SequenceMessage, SequenceView } from "../protocol/diagram.ts"
+import type { SequenceMessage, SequenceView } from "../../protocol/diagram.ts"
 import type { Engine } from "../shards/sharded-world.ts"
 import { criMessageOf } from "./cri-message.ts"
-import { labelOf } from "./message-label.ts"
-import { Tap } from "./message-tap.ts"
+import { labelOf } from "../observers/message-label.ts"
+import { Tap } from "../observers/message-tap.ts"
 
 const actionsMax = 50
 const messagesMax = 800

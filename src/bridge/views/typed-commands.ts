@@ -4,7 +4,7 @@ import { readTopology } from "../../cluster/topology.ts"
 import type { TerminalInput } from "../../shell/terminal.ts"
 import type { Saved } from "../../sim/recording.ts"
 import { hostOf } from "../../sim/types.ts"
-import type { TypedCommand } from "../protocol/lesson.ts"
+import type { TypedCommand } from "../../protocol/lesson.ts"
 
 /** The commands that the user ran on a recording's current branch, oldest first. */
 export function typedCommands(saved: Saved): readonly TypedCommand[] {

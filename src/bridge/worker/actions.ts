@@ -12,8 +12,8 @@ import {
   runningAfter,
   type TrafficInput,
 } from "../../traffic/flows.ts"
-import type { Action, MachineAction, TopologyAction } from "../protocol/protocol.ts"
-import type { RefusalReason } from "../protocol/refusal.ts"
+import type { Action, MachineAction, TopologyAction } from "../../protocol/protocol.ts"
+import type { RefusalReason } from "../../protocol/refusal.ts"
 
 /** To whom an input goes; 0 is the fabric. */
 interface Addressed {

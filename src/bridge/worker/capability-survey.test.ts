@@ -1,11 +1,11 @@
 import { expect, it } from "vitest"
 import { seconds, type Micros } from "../../base/time.ts"
-import { abilities, type Findings, type MachineDeed } from "../../cluster/abilities/contract.ts"
-import { partsOf } from "../../cluster/abilities/parts.ts"
+import { abilities, type Findings, type MachineDeed } from "../../resilience/failure-impact/contract.ts"
+import { partsOf } from "../../resilience/failure-impact/parts.ts"
 import { defaultTopology } from "../../cluster/topology.ts"
 import { inputOf } from "./actions.ts"
 import { openChronicle, runTo } from "../fixtures/history.ts"
-import type { Survey, SurveyOrder } from "../protocol/survey.ts"
+import type { Survey, SurveyOrder } from "../../protocol/survey.ts"
 import { Surveyor } from "./capability-survey.ts"
 
 const signs = { yes: "yes", partly: "partly", no: "-", unknown: "?" } as const

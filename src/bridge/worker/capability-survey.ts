@@ -1,8 +1,8 @@
 import type { Micros } from "../../base/time.ts"
-import type { Deed, Findings, Measuring, Sight } from "../../cluster/abilities/contract.ts"
-import { measure } from "../../cluster/abilities/measure.ts"
-import { partsOf, type Part } from "../../cluster/abilities/parts.ts"
-import { setUp } from "../../cluster/abilities/workload.ts"
+import type { Deed, Findings, Measuring, Sight } from "../../resilience/failure-impact/contract.ts"
+import { measure } from "../../resilience/failure-impact/measure.ts"
+import { partsOf, type Part } from "../../resilience/failure-impact/parts.ts"
+import { setUp } from "../../resilience/failure-impact/workload.ts"
 import type { TerminalInput, TerminalOutput } from "../../shell/terminal.ts"
 import type { Kernel } from "../../sim/kernel.ts"
 import { actorId, type ActorId, type HostId } from "../../sim/types.ts"
@@ -10,7 +10,7 @@ import { seenIn } from "../../why/not/seen.ts"
 import { inputOf } from "./actions.ts"
 import { localOf, type Chronicle } from "../history/history.ts"
 import type { Engine } from "../shards/sharded-world.ts"
-import type { Survey, SurveyAnswer, SurveyOrder } from "../protocol/survey.ts"
+import type { Survey, SurveyAnswer, SurveyOrder } from "../../protocol/survey.ts"
 
 /** Between two turns of others, in events. */
 const eventsPerTurn = 200

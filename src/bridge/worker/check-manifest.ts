@@ -13,7 +13,7 @@ import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 import { listAt, nameOf, textAt } from "../../base/json-path.ts"
 import { readScenario } from "../../cluster/scenario-file.ts"
 import { standIn } from "../../containers/images/index.ts"
-import type { Checked, CheckedDocument, CheckedProblem } from "../protocol/protocol.ts"
+import type { Checked, CheckedDocument, CheckedProblem } from "../../protocol/protocol.ts"
 
 /**
  * What a text would meet if it were played, where it is a scenario, or else applied to an empty cluster that knows these kinds: whether it is YAML, whether its kinds are known, and what the kinds'

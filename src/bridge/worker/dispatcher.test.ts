@@ -3,7 +3,7 @@ import { replay } from "../../cluster/cluster.ts"
 import { beforeFailure } from "../../ui/keep/before-failure.ts"
 import type { Recording } from "../../sim/recording.ts"
 import { Page } from "../fixtures/page.ts"
-import type { Frame } from "../protocol/protocol.ts"
+import type { Frame } from "../../protocol/protocol.ts"
 
 const conditionOf = ({ hosts }: Frame, name: string): string | undefined =>
   hosts.find((host) => host.name === name)?.condition

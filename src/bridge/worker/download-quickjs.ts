@@ -1,4 +1,4 @@
-import { interpreterUnavailable } from "../protocol/interpreter.ts"
+import { interpreterUnavailable } from "../../protocol/interpreter.ts"
 
 /** Set by `sandboxed-worker.ts` and by the script that it names. */
 const sandbox = self as unknown as {

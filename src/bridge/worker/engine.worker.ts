@@ -1,16 +1,16 @@
 import { provideQuickJs } from "../../operator/sandbox/binary.ts"
 import { testManifest } from "../../resilience/test-manifest.ts"
 import { grade } from "../grading/grade.ts"
-import type { GradeRequest } from "../protocol/grading.ts"
-import type { ManifestTestAnswer, ManifestTestRequest } from "../protocol/resilience.ts"
+import type { GradeRequest } from "../../protocol/grading.ts"
+import type { ManifestTestAnswer, ManifestTestRequest } from "../../protocol/resilience.ts"
 import { Desk } from "./dispatcher.ts"
 import { downloadQuickJs } from "./download-quickjs.ts"
 import type { Ping } from "./handle.ts"
 import { serveNodes, type NodesOrder } from "../shards/nodes-worker.ts"
-import type { Order } from "../protocol/protocol.ts"
+import type { Order } from "../../protocol/protocol.ts"
 import { RemoteShard } from "../shards/remote-shard.ts"
-import type { Part, Surroundings } from "./environment.ts"
-import type { Shard } from "../shards/shard.ts"
+import type { Surroundings } from "./environment.ts"
+import type { Shard, ShardSetup } from "../shards/shard.ts"
 
 /** A world that keeps up with the clock looks at it so often: several times in a picture of the page. */
 const restMillis = 4
@@ -55,7 +55,7 @@ const around: Surroundings = {
 }
 const desk = new Desk(around)
 
-function openNodes(part: Part): readonly Shard[] {
+function openNodes(part: ShardSetup): readonly Shard[] {
   if (!second) {
     second = new Worker(location.href, { type: "module" })
     second.onmessage = ({ data }: MessageEvent<Ping>) => {

@@ -1,15 +1,6 @@
-import type { JsonObject } from "../../base/json.ts"
 import type { Topology } from "../../cluster/topology.ts"
-import type { Answer } from "../protocol/protocol.ts"
-import type { Shard } from "../shards/shard.ts"
-
-/** What other workers are told to open their part of a world. */
-export interface Part {
-  readonly seed: number
-  readonly topology: JsonObject
-  readonly epochMicros: number
-  readonly shards: number
-}
+import type { Answer } from "../../protocol/protocol.ts"
+import type { Shard, ShardSetup } from "../shards/shard.ts"
 
 /** What the engine needs of the worker that it lives in. */
 export interface Surroundings {
@@ -22,5 +13,5 @@ export interface Surroundings {
   /** How many workers share a new world, this one included. */
   readonly workers: (topology: Topology) => number
   /** The shards of the others. */
-  readonly others: (part: Part) => readonly Shard[]
+  readonly others: (setup: ShardSetup) => readonly Shard[]
 }

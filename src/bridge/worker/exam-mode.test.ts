@@ -4,7 +4,7 @@ import { seconds } from "../../base/time.ts"
 import { examText, scenarioOf } from "../fixtures/exam.ts"
 import { Page } from "../fixtures/page.ts"
 import { grade } from "../grading/grade.ts"
-import type { Order } from "../protocol/protocol.ts"
+import type { Order } from "../../protocol/protocol.ts"
 
 async function startExam(text: string): Promise<Page> {
   const { topology, script, seed } = scenarioOf(text)

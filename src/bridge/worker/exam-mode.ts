@@ -3,9 +3,9 @@ import type { Micros } from "../../base/time.ts"
 import { allowedFeatures, isAllowedInput, type ExamFeature } from "../../scenarios/exam.ts"
 import type { Input } from "../../sim/recording.ts"
 import { isStart, type Start } from "../grading/result.ts"
-import type { ExamView } from "../protocol/grading.ts"
-import type { Frame } from "../protocol/protocol.ts"
-import type { PlayView } from "../protocol/scenario.ts"
+import type { ExamView } from "../../protocol/grading.ts"
+import type { Frame } from "../../protocol/protocol.ts"
+import type { PlayView } from "../../protocol/scenario.ts"
 import type { WorldOrder } from "./order-categories.ts"
 
 /** The exam that is taken in a cluster. It applies to all branches, and also after the scenario has ended. */

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { openEngine, type Ping } from "./handle.ts"
-import type { Answer, EngineHandle, Order } from "../protocol/protocol.ts"
+import type { Answer, EngineHandle, Order } from "../../protocol/protocol.ts"
 
 /** A worker that answers the page's pings while it lives. */
 class StandIn {

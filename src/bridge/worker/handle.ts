@@ -1,5 +1,5 @@
 import type { Micros } from "../../base/time.ts"
-import type { Answer, EngineHandle } from "../protocol/protocol.ts"
+import type { Answer, EngineHandle } from "../../protocol/protocol.ts"
 
 /** The page asks its engine so often whether it lives. */
 const pingMillis = 1_000

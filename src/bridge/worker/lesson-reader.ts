@@ -6,7 +6,7 @@ import { readDebrief } from "../../lessons/read/debrief.ts"
 import { readShelf } from "../../lessons/read/shelf.ts"
 import { readLesson } from "../../lessons/read/lesson.ts"
 import { faultFacts } from "../views/fault-facts.ts"
-import type { LessonAnswer, LessonOrder } from "../protocol/lesson.ts"
+import type { LessonAnswer, LessonOrder } from "../../protocol/lesson.ts"
 import { typedCommands } from "../views/typed-commands.ts"
 
 /** Answers what the page asks of lessons and scenarios. */

@@ -8,7 +8,7 @@ import { Chronicle } from "../history/history.ts"
 import { LocalShard } from "../shards/shard.ts"
 import type { Surroundings } from "./environment.ts"
 import type { Saved } from "../../sim/recording.ts"
-import type { Run, SavedBranch } from "../protocol/time.ts"
+import type { Run, SavedBranch } from "../../protocol/time.ts"
 import { firstMinute } from "./timing.ts"
 
 /** What a world is opened from. */

@@ -1,5 +1,5 @@
-import type { LessonOrder } from "../protocol/lesson.ts"
-import type { Order } from "../protocol/protocol.ts"
+import type { LessonOrder } from "../../protocol/lesson.ts"
+import type { Order } from "../../protocol/protocol.ts"
 
 /** What is asked of a world that is open. */
 export type WorldOrder = Exclude<Order, { readonly type: "boot" | "open" } | LessonOrder>

@@ -3,11 +3,11 @@ import { collectionKey, objectKey, serve } from "../../apiserver/resources.ts"
 import { answerStill, type StillObjects } from "../../apiserver/still.ts"
 import { servedUnder, servedAtKey, storeRevision } from "../../cluster/observe.ts"
 import { lineMax } from "../../cluster/recording/limits.ts"
-import type { Outcome, Request } from "../../kubectl/asks.ts"
+import type { Outcome, Request } from "../../command-kit/asks.ts"
 import { runAgainst } from "../../kubectl/drive.ts"
 import { splitWords } from "../../kubectl/words.ts"
 import type { Kernel } from "../../sim/kernel.ts"
-import type { Peeked } from "../protocol/protocol.ts"
+import type { Peeked } from "../../protocol/protocol.ts"
 import { resourcesIn } from "../../cluster/served.ts"
 
 /** The most that is told of one line. */

@@ -3,8 +3,8 @@ import { branchesMax, inputsMax, textsMax } from "../../cluster/recording/limits
 import type { Chronicle } from "../history/history.ts"
 import { isAllowedOrder, type Exam } from "./exam-mode.ts"
 import { changes, terminalOrders, type WorldOrder } from "./order-categories.ts"
-import type { Answer, Order } from "../protocol/protocol.ts"
-import type { Refused } from "../protocol/refusal.ts"
+import type { Answer, Order } from "../../protocol/protocol.ts"
+import type { Refused } from "../../protocol/refusal.ts"
 
 /** Why an order is not obeyed, and what can be done about it. */
 export type Refusal = Pick<Refused, "why" | "next">

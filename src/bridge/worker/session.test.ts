@@ -5,7 +5,7 @@ import { replay } from "../../cluster/cluster.ts"
 import type { Recording } from "../../sim/recording.ts"
 import { Page } from "../fixtures/page.ts"
 import { web } from "../fixtures/web.ts"
-import type { Answer, Line, PodView, ResourceView, TerminalOutput } from "../protocol/protocol.ts"
+import type { Answer, Line, PodView, ResourceView, TerminalOutput } from "../../protocol/protocol.ts"
 
 /** What the page would have after all its frames. */
 class Seen {

@@ -4,7 +4,7 @@ import { because, type Reason } from "../../base/reason.ts"
 import { lineMax } from "../../cluster/recording/limits.ts"
 import type { TerminalInput } from "../../shell/terminal.ts"
 import type { Input } from "../../sim/recording.ts"
-import type { TerminalOrder } from "../protocol/protocol.ts"
+import type { TerminalOrder } from "../../protocol/protocol.ts"
 
 /** The input that an order to a terminal is; or why there is none. */
 export function inputOfOrder(

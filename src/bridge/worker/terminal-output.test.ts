@@ -3,7 +3,7 @@ import type { Json } from "../../base/json.ts"
 import { micros } from "../../base/time.ts"
 import { Outbox } from "./terminal-output.ts"
 import { actorId, type ActorId, type HostId } from "../../sim/types.ts"
-import type { TerminalOutput } from "../protocol/protocol.ts"
+import type { TerminalOutput } from "../../protocol/protocol.ts"
 
 const out = (run: string, text: string): Json => ({ type: "terminal/out", run, stream: "stdout", text })
 const end = (run: string): Json => ({ type: "terminal/end", run, exit: 0 })

@@ -1,7 +1,7 @@
 import type { Json } from "../../base/json.ts"
 import type { Micros } from "../../base/time.ts"
 import { hostOf, type ActorId, type HostLost } from "../../sim/types.ts"
-import type { TerminalOutput } from "../protocol/protocol.ts"
+import type { TerminalOutput } from "../../protocol/protocol.ts"
 
 /** The most characters of one answer, and of what waits for one: then the oldest text is left out, and that is said. */
 const answerMax = 64_000

@@ -1,14 +1,13 @@
+import { skipMinutes } from "../history/event-feed.ts"
 import { nextOnGrid, type Micros } from "../../base/time.ts"
 import { headStart } from "../../cluster/epoch.ts"
-import { Follower, type Chain } from "../views/causal-chain.ts"
+import { Follower, type Chain } from "../observers/causal-chain.ts"
 import { Pacer } from "./pacer.ts"
-import type { Frame } from "../protocol/protocol.ts"
-import type { Run } from "../protocol/time.ts"
+import type { Frame } from "../../protocol/protocol.ts"
+import type { Run } from "../../protocol/time.ts"
 
 /** A new world runs its first minute at full speed, so that the page opens on a cluster that beats. */
 export const firstMinute: Run = { until: headStart, resume: true }
-/** How many simulated minutes a skip looks for what it leads to: through a world that has settled it ends there all the same, which is said. */
-export const skipMinutes = { interesting: 60, busy: 10 } as const
 
 interface Skip extends Run {
   readonly to: "interesting" | "busy" | "moment" | "condition"

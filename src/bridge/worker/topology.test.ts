@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest"
 import { replay } from "../../cluster/cluster.ts"
 import type { Recording } from "../../sim/recording.ts"
 import { Page } from "../fixtures/page.ts"
-import type { Action, Answer } from "../protocol/protocol.ts"
+import type { Action, Answer } from "../../protocol/protocol.ts"
 
 /** What the page knows of machines after all its frames. */
 function machinesOf(answers: readonly Answer[]): readonly string[] {

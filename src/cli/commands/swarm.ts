@@ -1,4 +1,4 @@
-import { swarm } from "../../cluster/swarm/swarm.ts"
+import { swarm } from "../../swarm/swarm.ts"
 import type { Command } from "../command.ts"
 import { reportingErrors } from "../errors.ts"
 import { integerFlag, parseFlags, seedMax } from "../flags.ts"

@@ -1,6 +1,6 @@
 import { readTopology } from "../../cluster/topology.ts"
 import { openCluster } from "../../cluster/cluster.ts"
-import { viewHosts } from "../../bridge/views/host-view.ts"
+import { viewHosts } from "../../bridge/observers/host-view.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
 import { textOf } from "../../messages/say.ts"
 import { storyText } from "../../messages/story-text.ts"

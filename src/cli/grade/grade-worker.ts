@@ -1,7 +1,7 @@
 // The entry point of a grading thread.
 import { parentPort } from "node:worker_threads"
 import { grade } from "../../bridge/grading/grade.ts"
-import type { GradeRequest } from "../../bridge/protocol/grading.ts"
+import type { GradeRequest } from "../../protocol/grading.ts"
 import { provideQuickJs } from "../../operator/sandbox/binary.ts"
 import { readQuickJs } from "../quickjs.ts"
 

@@ -2,7 +2,7 @@ import { once } from "node:events"
 import { existsSync } from "node:fs"
 import { Worker } from "node:worker_threads"
 import type { Grader } from "../../bridge/grading/sheet.ts"
-import type { Grade } from "../../bridge/protocol/grading.ts"
+import type { Grade } from "../../protocol/grading.ts"
 
 const source = new URL("grade-worker.ts", import.meta.url)
 /** An installed package has no sources; see tools/prepare.ts. */

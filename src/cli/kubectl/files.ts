@@ -2,7 +2,7 @@ import { isUtf8 } from "node:buffer"
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, resolve } from "node:path"
 import { decodeText, readText } from "../../base/decode-text.ts"
-import type { FileContent, FileProblem } from "../../kubectl/asks.ts"
+import type { FileContent, FileProblem } from "../../command-kit/asks.ts"
 
 /** The text of a file, or why it can't be had. */
 export const readFileAt = (folder: string, path: string): string | FileProblem =>

@@ -1,6 +1,6 @@
 import { instant } from "../../base/instant.ts"
 import { unreachable } from "../../base/assert.ts"
-import type { KubectlAsk } from "../../kubectl/asks.ts"
+import type { KubectlAsk } from "../../command-kit/asks.ts"
 import { kubectl } from "../../kubectl/kubectl.ts"
 import type { KernelAsk } from "../../sim/flows.ts"
 import { isUrl } from "../../terminal/asks.ts"

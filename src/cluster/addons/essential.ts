@@ -2,7 +2,7 @@
 import { nameOf } from "../../base/json-path.ts"
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 import { formatRelease, type Release } from "../../base/release.ts"
-import type { Addons } from "../../node-shell/kubeadm/addon-manifests.ts"
+import type { Addons } from "../../kubeadm/addon-manifests.ts"
 import { coredns, corednsImage } from "./coredns.ts"
 import { kubeProxy, kubeProxyImage } from "./kube-proxy.ts"
 import { addonRoles } from "./rbac.ts"

@@ -1,11 +1,11 @@
 import type { ResourceType } from "../../api/resource-type.ts"
 import type { Json } from "../../base/json.ts"
-import { print } from "../asks.ts"
+import { print } from "../../command-kit/asks.ts"
 import { outputFlag, type Call, type Command } from "../command.ts"
 import { staleVersions } from "../discovery.ts"
-import { misuse, refuse } from "../errors.ts"
+import { misuse, refuse } from "../../command-kit/errors.ts"
 import { byText } from "../../api/go-json.ts"
-import { tableStyle, tabulate } from "../print/tabwriter.ts"
+import { tableStyle, tabulate } from "../../command-kit/tabwriter.ts"
 import { printed, printerOf } from "../printers.ts"
 
 /** `kubectl api-resources`: the types that the server serves, in the version that it prefers. */

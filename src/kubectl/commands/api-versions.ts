@@ -1,6 +1,6 @@
-import { print } from "../asks.ts"
+import { print } from "../../command-kit/asks.ts"
 import type { Command } from "../command.ts"
-import { misuse } from "../errors.ts"
+import { misuse } from "../../command-kit/errors.ts"
 
 /** `kubectl api-versions`: the versions of all groups that the server serves. */
 export const apiVersions: Command = {

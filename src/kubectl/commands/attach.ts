@@ -1,7 +1,7 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { complain, print, type Run } from "../asks.ts"
+import { complain, print, type Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { podMeant, podRunningTimeoutFlag } from "../pods/pods-of.ts"
 import { containerMeant, converse, hasTerminal, terminalFlags } from "../pods/session.ts"
 

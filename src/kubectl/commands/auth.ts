@@ -1,13 +1,13 @@
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 import { textAt } from "../../base/json-path.ts"
-import { complain, print, type Run } from "../asks.ts"
+import { complain, print, type Run } from "../../command-kit/asks.ts"
 import { isMissing } from "../client.ts"
 import { outputFlag, type Call, type Command } from "../command.ts"
-import { CommandError, refuse } from "../errors.ts"
+import { CommandError, refuse } from "../../command-kit/errors.ts"
 import { printed, printerOf } from "../printers.ts"
 import { byText } from "../../api/go-json.ts"
 import { breakDown, compact, type PolicyRule } from "../../api/rbac/rules.ts"
-import { tableStyle, tabulate } from "../print/tabwriter.ts"
+import { tableStyle, tabulate } from "../../command-kit/tabwriter.ts"
 
 /** `kubectl auth can-i VERB RESOURCE`: asks the server whether the caller may; exit code 1 where not. */
 export const authCanI: Command = {

@@ -1,10 +1,10 @@
 import { goQuote } from "../../api/go-text.ts"
 import { canonicalQuantity } from "../../base/quantity.ts"
 import type { JsonObject } from "../../base/json.ts"
-import { complain, type Run } from "../asks.ts"
+import { complain, type Run } from "../../command-kit/asks.ts"
 import { dryRunFlag, filenameFlags, outputFlag, type Call, type Command } from "../command.ts"
 import { eachSubject, type Subject } from "../each.ts"
-import { refuse, type Trouble } from "../errors.ts"
+import { refuse, type Trouble } from "../../command-kit/errors.ts"
 import { createMade, filled, metadataFor, requireFlags } from "../generate.ts"
 import { dryRunOf } from "../output.ts"
 

@@ -3,7 +3,7 @@ import { objectPath } from "../../api/path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { filenameFlags, outputFlag, type Command } from "../command.ts"
 import { eachSubject } from "../each.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { report } from "../output.ts"
 
 /** `kubectl certificate approve` and `deny`: add a condition through the `approval` subresource. */

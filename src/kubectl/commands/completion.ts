@@ -1,7 +1,7 @@
 import { goQuote } from "../../api/go-text.ts"
-import { print } from "../asks.ts"
+import { print } from "../../command-kit/asks.ts"
 import type { Command } from "../command.ts"
-import { misuse, refuse } from "../errors.ts"
+import { misuse, refuse } from "../../command-kit/errors.ts"
 
 const shells = ["bash", "fish", "powershell", "zsh"]
 

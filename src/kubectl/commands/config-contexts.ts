@@ -1,7 +1,7 @@
 import { goQuote } from "../../api/go-text.ts"
-import { complain, print } from "../asks.ts"
+import { complain, print } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { changeCurrent, changeEntries, fileToChange } from "../kubeconfig-change.ts"
 import { readKubeconfig } from "../kubeconfig.ts"
 

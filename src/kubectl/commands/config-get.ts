@@ -1,8 +1,8 @@
-import { print } from "../asks.ts"
+import { print } from "../../command-kit/asks.ts"
 import { outputFlag, type Command } from "../command.ts"
-import { CommandError, refuse } from "../errors.ts"
+import { CommandError, refuse } from "../../command-kit/errors.ts"
 import { readKubeconfig, textIn } from "../kubeconfig.ts"
-import { tableStyle, tabulate } from "../print/tabwriter.ts"
+import { tableStyle, tabulate } from "../../command-kit/tabwriter.ts"
 
 /** `kubectl config get-contexts [NAME ...]`. */
 export const configGetContexts: Command = {

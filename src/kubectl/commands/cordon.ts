@@ -1,9 +1,9 @@
 import { goQuote } from "../../api/go-text.ts"
 import type { JsonObject } from "../../base/json.ts"
-import { complain, type Run } from "../asks.ts"
+import { complain, type Run } from "../../command-kit/asks.ts"
 import { dryRunFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { allSubjects, patchSubject, strategic, type Subject } from "../each.ts"
-import { listedText, misuse } from "../errors.ts"
+import { listedText, misuse } from "../../command-kit/errors.ts"
 import { dryRunOf, report } from "../output.ts"
 
 /** `kubectl cordon`: no new Pods on a node. */

@@ -1,8 +1,8 @@
 import { baseName, joinPath } from "../../shell/commands/paths.ts"
 import { readTar, writeTar, type TarEntry } from "../../shell/tar-format.ts"
-import { complain, instantNow, readFile, readFolder, type FileProblem, type Run } from "../asks.ts"
+import { complain, instantNow, readFile, readFolder, type FileProblem, type Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
-import { CommandError, refuse } from "../errors.ts"
+import { CommandError, refuse } from "../../command-kit/errors.ts"
 import { podMeant } from "../pods/pods-of.ts"
 import { containerMeant, converse } from "../pods/session.ts"
 

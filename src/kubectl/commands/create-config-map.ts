@@ -3,7 +3,7 @@ import { isConfigMapKey } from "../../api/names.ts"
 import type { Command } from "../command.ts"
 import { contentHash } from "../content-hash.ts"
 import { addEnvironmentFiles, addFiles, addLiterals, checkContents, contentFlags, type Add } from "../contents.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { createMade, generatorFlags, inKeyOrder, metadataFor, oneName } from "../generate.ts"
 
 /** `kubectl create configmap NAME --from-literal=… --from-file=… --from-env-file=…`. */

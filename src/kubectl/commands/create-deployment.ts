@@ -1,8 +1,8 @@
 import { generatedName, suffixes } from "../../api/generated-name.ts"
 import type { JsonObject } from "../../base/json.ts"
-import type { Run } from "../asks.ts"
+import type { Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { createMade, filled, generatorFlags, metadataFor, oneName, requireFlags } from "../generate.ts"
 
 /** `kubectl create deployment NAME --image=… -- COMMAND`. */

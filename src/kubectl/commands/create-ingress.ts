@@ -1,7 +1,7 @@
 import { parseIntOrString } from "../../base/intorstring.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { createMade, filled, generatorFlags, inKeyOrder, metadataFor, oneName } from "../generate.ts"
 
 /** `kubectl create ingress NAME --rule=host/path=service:port[,tls[=secret]]`. */

@@ -1,8 +1,8 @@
 import type { ApiObject } from "../../api/meta.ts"
 import type { JsonObject } from "../../base/json.ts"
-import type { Run } from "../asks.ts"
+import type { Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
-import { CommandError, refuse } from "../errors.ts"
+import { CommandError, refuse } from "../../command-kit/errors.ts"
 import { createMade, filled, generatorFlags, inKeyOrder, metadataFor, oneName, requireFlags } from "../generate.ts"
 import { named } from "../targets.ts"
 

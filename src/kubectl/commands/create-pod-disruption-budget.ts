@@ -1,6 +1,6 @@
 import { parseIntOrString } from "../../base/intorstring.ts"
 import type { Command } from "../command.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { createMade, generatorFlags, metadataFor, oneName } from "../generate.ts"
 import { selectorObject } from "../selector-object.ts"
 

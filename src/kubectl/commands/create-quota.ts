@@ -1,6 +1,6 @@
 import { canonicalQuantity } from "../../base/quantity.ts"
 import type { Command } from "../command.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { createMade, generatorFlags, inKeyOrder, metadataFor, oneName } from "../generate.ts"
 import { quantitiesOf } from "../quantities.ts"
 

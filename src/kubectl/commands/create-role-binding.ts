@@ -1,7 +1,7 @@
 import type { JsonObject } from "../../base/json.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../errors.ts"
-import type { Flag } from "../flags.ts"
+import { refuse } from "../../command-kit/errors.ts"
+import type { Flag } from "../../command-kit/flags.ts"
 import { createMade, generatorFlags, metadataFor, oneName, requireFlags } from "../generate.ts"
 
 const group = "rbac.authorization.k8s.io"

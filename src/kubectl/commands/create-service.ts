@@ -2,8 +2,8 @@ import { isPortName, isPortNumber, isSubdomain } from "../../api/names.ts"
 import { goQuote } from "../../api/go-text.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../errors.ts"
-import type { Flag } from "../flags.ts"
+import { refuse } from "../../command-kit/errors.ts"
+import type { Flag } from "../../command-kit/flags.ts"
 import { createMade, filled, generatorFlags, metadataFor, oneName, requireFlags } from "../generate.ts"
 
 const tcp: Flag = { name: "tcp", type: "list" }

@@ -1,10 +1,10 @@
 import { isObject } from "../../base/json.ts"
 import { objectPath } from "../../api/path.ts"
 import { parseDuration } from "../../base/duration.ts"
-import { print } from "../asks.ts"
+import { print } from "../../command-kit/asks.ts"
 import { outputFlag, type Command } from "../command.ts"
 import { compiledIn } from "../discovery.ts"
-import { CommandError, refuse, wrapped } from "../errors.ts"
+import { CommandError, refuse, wrapped } from "../../command-kit/errors.ts"
 import { filled, oneName } from "../generate.ts"
 import { printed, printerOf } from "../printers.ts"
 

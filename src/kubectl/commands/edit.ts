@@ -1,10 +1,10 @@
 import { goQuote } from "../../api/go-text.ts"
 import { objectPath, queryText } from "../../api/path.ts"
-import { print } from "../asks.ts"
+import { print } from "../../command-kit/asks.ts"
 import { filenameFlags, outputFlag, type Command } from "../command.ts"
 import { allSubjects } from "../each.ts"
 import { editSubjects } from "../editing.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { goJson } from "../../api/go-json.ts"
 import { fieldValidation, validateFlag } from "../validation.ts"
 

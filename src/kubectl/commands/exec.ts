@@ -1,6 +1,6 @@
-import { complain } from "../asks.ts"
+import { complain } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
-import { CommandError, misuse, refuse } from "../errors.ts"
+import { CommandError, misuse, refuse } from "../../command-kit/errors.ts"
 import { podMeant, podRunningTimeoutFlag } from "../pods/pods-of.ts"
 import { containerMeant, converse, hasTerminal, terminalFlags } from "../pods/session.ts"
 

@@ -1,7 +1,7 @@
-import { complain } from "../asks.ts"
+import { complain } from "../../command-kit/asks.ts"
 import type { Command } from "../command.ts"
-import { refuse, type CommandError } from "../errors.ts"
-import type { Flag } from "../flags.ts"
+import { refuse, type CommandError } from "../../command-kit/errors.ts"
+import type { Flag } from "../../command-kit/flags.ts"
 
 // Commands that the real kubectl has and this one has not: they fail as the real ones do where those would, and else say that they are not here.
 

@@ -9,11 +9,11 @@ import { objectPath } from "../../api/path.ts"
 import { readDocuments } from "../../api/yaml.ts"
 import { complaint } from "../../api/yaml-words.ts"
 import { equalJson, type Json, type JsonObject } from "../../base/json.ts"
-import { readFile, type Run } from "../asks.ts"
+import { readFile, type Run } from "../../command-kit/asks.ts"
 import { dryRunFlag, filenameFlags, outputFlag, type Call, type Command } from "../command.ts"
 import { eachOrLocal, fieldManagerFlag, localFlag, merge, patchSubject, strategic, type Subject } from "../each.ts"
 import { builtIn } from "../discovery.ts"
-import { refuse, type Trouble } from "../errors.ts"
+import { refuse, type Trouble } from "../../command-kit/errors.ts"
 import { dryRunOf, report } from "../output.ts"
 
 const types: ReadonlyMap<string, string> = new Map(

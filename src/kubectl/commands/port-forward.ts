@@ -1,10 +1,10 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { objectPath } from "../../api/path.ts"
 import type { Forward, Forwarded } from "../../net/port-forward.ts"
-import { complain, nextOf, print, week, type Connection, type Run } from "../asks.ts"
+import { complain, nextOf, print, week, type Connection, type Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
 import { compiledIn } from "../discovery.ts"
-import { CommandError, misuse, refuse } from "../errors.ts"
+import { CommandError, misuse, refuse } from "../../command-kit/errors.ts"
 import { checkLoopback, listen } from "../local-ports.ts"
 import { objectNamed, podMeant, podRunningTimeoutFlag } from "../pods/pods-of.ts"
 

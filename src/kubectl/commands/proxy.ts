@@ -1,8 +1,8 @@
 import { isWebRequest, type WebRequest, type WebResponse } from "../../net/web.ts"
 import { bodyText, isStream } from "../../terminal/network/http.ts"
-import { nextOf, print, week, type Connection, type Request, type Run } from "../asks.ts"
+import { nextOf, print, week, type Connection, type Request, type Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { checkLoopback, listen } from "../local-ports.ts"
 
 const defaultPort = 8_001

@@ -1,10 +1,10 @@
 import { goQuote } from "../../api/go-text.ts"
 import { equalJson, type Json, type JsonObject } from "../../base/json.ts"
-import { complain, type Run } from "../asks.ts"
+import { complain, type Run } from "../../command-kit/asks.ts"
 import { dryRunFlag, filenameFlags, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { templateLines } from "../describe/pod-template.ts"
 import { eachSubject, fieldManagerFlag, patchSubject, strategic, type Subject } from "../each.ts"
-import { refuse, type Trouble } from "../errors.ts"
+import { refuse, type Trouble } from "../../command-kit/errors.ts"
 import { dryRunOf, report } from "../output.ts"
 import { lastAppliedAnnotation } from "../last-applied.ts"
 import {

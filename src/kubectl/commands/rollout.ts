@@ -2,10 +2,10 @@ import { groupResourceText } from "../../api/meta.ts"
 import { goQuote } from "../../api/go-text.ts"
 import { formatTime } from "../../base/instant.ts"
 import type { JsonObject } from "../../base/json.ts"
-import { instantNow, type Run } from "../asks.ts"
+import { instantNow, type Run } from "../../command-kit/asks.ts"
 import { filenameFlags, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { eachSubjectOrNone, fieldManagerFlag, patchSubject, strategic, type Subject } from "../each.ts"
-import { refuse, type Trouble } from "../errors.ts"
+import { refuse, type Trouble } from "../../command-kit/errors.ts"
 import { report } from "../output.ts"
 
 /** `kubectl rollout restart`: changes a template's annotation, so that its Pods are made anew. */

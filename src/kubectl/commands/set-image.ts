@@ -1,7 +1,7 @@
 import { goQuote } from "../../api/go-text.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Command } from "../command.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { readPairs } from "../pairs.ts"
 import { containerNames, setEach, setFlags, setSubjects, withContainers, withPodSpec } from "../setting.ts"
 

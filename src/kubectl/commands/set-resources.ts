@@ -1,7 +1,7 @@
 import { canonicalQuantity } from "../../base/quantity.ts"
 import { isObject, type JsonObject } from "../../base/json.ts"
 import type { Command } from "../command.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { quantitiesOf } from "../quantities.ts"
 import { containerNames, fits, setEach, setFlags, setSubjects, withContainers, withPodSpec } from "../setting.ts"
 

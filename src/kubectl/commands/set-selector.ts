@@ -1,7 +1,7 @@
 import { textAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Command } from "../command.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { selectorObject } from "../selector-object.ts"
 import { setEach, setFlags, setSubjects } from "../setting.ts"
 

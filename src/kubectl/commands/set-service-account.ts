@@ -1,5 +1,5 @@
 import type { Command } from "../command.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { setEach, setFlags, setSubjects, withPodSpec } from "../setting.ts"
 
 /** `kubectl set serviceaccount`: as whom the Pods of a template act. */

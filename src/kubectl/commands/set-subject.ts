@@ -1,6 +1,6 @@
 import { equalJson, type JsonObject } from "../../base/json.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { byText } from "../../api/go-json.ts"
 import { setEach, setFlags, setSubjects } from "../setting.ts"
 import type { Subject } from "../each.ts"

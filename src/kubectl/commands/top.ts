@@ -6,12 +6,12 @@ import type { ResourceType } from "../../api/resource-type.ts"
 import { formatDuration } from "../../base/duration.ts"
 import { addQuantity, milliValue, quantityOf, wholeValue, type Quantity } from "../../base/quantity.ts"
 import { minutes, type Micros } from "../../base/time.ts"
-import { complain, instantNow, print, type Run } from "../asks.ts"
+import { complain, instantNow, print, type Run } from "../../command-kit/asks.ts"
 import { selectorFlag, type Call, type Command } from "../command.ts"
 import { compiledIn } from "../discovery.ts"
-import { CommandError, misuse, refuse } from "../errors.ts"
-import type { Flag } from "../flags.ts"
-import { tableStyle, tabulate } from "../print/tabwriter.ts"
+import { CommandError, misuse, refuse } from "../../command-kit/errors.ts"
+import type { Flag } from "../../command-kit/flags.ts"
+import { tableStyle, tabulate } from "../../command-kit/tabwriter.ts"
 
 const commonFlags: readonly Flag[] = [
   selectorFlag,

@@ -1,9 +1,9 @@
 import { textAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { formatRelease, simulatedRelease, type Release } from "../../base/release.ts"
-import { print } from "../asks.ts"
+import { print } from "../../command-kit/asks.ts"
 import { outputFlag, type Command } from "../command.ts"
-import { CommandError, refuse } from "../errors.ts"
+import { CommandError, refuse } from "../../command-kit/errors.ts"
 import { kustomizeVersion } from "../kustomize/command.ts"
 import { toYaml } from "../../api/yaml-writer.ts"
 

@@ -1,10 +1,10 @@
 import type { ApiObject } from "../../api/meta.ts"
 import type { ResourceType } from "../../api/resource-type.ts"
 import type { Json, JsonObject } from "../../base/json.ts"
-import type { Run } from "../asks.ts"
+import type { Run } from "../../command-kit/asks.ts"
 import { isMissing, type Query } from "../client.ts"
 import type { Call } from "../command.ts"
-import { CommandError, refuse, type Trouble } from "../errors.ts"
+import { CommandError, refuse, type Trouble } from "../../command-kit/errors.ts"
 import { readManifests } from "../manifests.ts"
 import { kindsNamed, named, selectorQuery, type Target } from "../targets.ts"
 

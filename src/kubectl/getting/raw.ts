@@ -1,8 +1,8 @@
 import { goQuote } from "../../api/go-text.ts"
 import { isObject } from "../../base/json.ts"
-import { print, type Run } from "../asks.ts"
+import { print, type Run } from "../../command-kit/asks.ts"
 import type { Call } from "../command.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 import { goJsonOfType } from "../../api/go-json.ts"
 
 /** `kubectl get --raw`: what the server answers to a path. */

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { instant } from "../../base/instant.ts"
 import type { Json } from "../../base/json.ts"
 import { stillStore } from "../../testing/still-store.ts"
-import type { KubectlAsk } from "../asks.ts"
+import type { KubectlAsk } from "../../command-kit/asks.ts"
 import { kubectl } from "../kubectl.ts"
 import { compiledTypes } from "../discovery.ts"
 

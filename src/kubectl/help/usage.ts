@@ -1,5 +1,5 @@
 import { commonFlags, type Command } from "../command.ts"
-import type { Flag } from "../flags.ts"
+import type { Flag } from "../../command-kit/flags.ts"
 import { examples } from "./examples.ts"
 import { flagText } from "./flag-texts.ts"
 import { chapters, summaries } from "./summaries.ts"

@@ -1,12 +1,12 @@
 // `kustomize create` and `kustomize edit`, which write the kustomization in the current directory.
 import { toYaml } from "../../api/yaml-writer.ts"
 import type { Json } from "../../base/json.ts"
-import { readFile, readFolder, type Run } from "../asks.ts"
-import { errorMessage } from "../error-context.ts"
-import { refuse } from "../errors.ts"
-import type { Flags } from "../flags.ts"
-import type { Subcommand } from "../subcommands.ts"
-import { writeFile } from "../write-file.ts"
+import { readFile, readFolder, type Run } from "../../command-kit/asks.ts"
+import { errorMessage } from "../../command-kit/error-context.ts"
+import { refuse } from "../../command-kit/errors.ts"
+import type { Flags } from "../../command-kit/flags.ts"
+import type { Subcommand } from "../../command-kit/subcommands.ts"
+import { writeFile } from "../../command-kit/write-file.ts"
 import { findKustomization } from "./build.ts"
 import {
   kustomizationFileNames,

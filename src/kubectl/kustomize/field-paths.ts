@@ -1,4 +1,4 @@
-import { isFields, own, put, type Fields } from "../mutable.ts"
+import { isFields, own, put, type Fields } from "../../command-kit/mutable.ts"
 
 /**
  * Calls `visit` with the parent and key of each field at a path such as `spec/containers/image`. Lists on the way are

@@ -2,8 +2,8 @@
 import { goQuote } from "../../api/go-text.ts"
 import { complaint } from "../../api/yaml-words.ts"
 import { readDocuments } from "../../api/yaml.ts"
-import { refuse } from "../errors.ts"
-import { isFields, own, type Fields } from "../mutable.ts"
+import { refuse } from "../../command-kit/errors.ts"
+import { isFields, own, type Fields } from "../../command-kit/mutable.ts"
 
 export type Pairs = Readonly<Record<string, string>>
 

@@ -3,7 +3,7 @@ import { readDocuments } from "../../api/yaml.ts"
 import { runCase } from "../../testing/case-runner.ts"
 import { sharedFolder } from "../../testing/tables.ts"
 import { isInstalled, readTree, runInstalled, runOffline, type Files, type ToolResult } from "../../testing/tools.ts"
-import { directoryName } from "../paths.ts"
+import { directoryName } from "../../command-kit/paths.ts"
 import { kustomize } from "./command.ts"
 
 const base: Files = {

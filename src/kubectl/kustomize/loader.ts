@@ -1,6 +1,6 @@
-import { isUrl, readFile, type Run } from "../asks.ts"
-import { refuse } from "../errors.ts"
-import { absolutePath, pathFrom } from "../paths.ts"
+import { isUrl, readFile, type Run } from "../../command-kit/asks.ts"
+import { refuse } from "../../command-kit/errors.ts"
+import { absolutePath, pathFrom } from "../../command-kit/paths.ts"
 
 /** The directory of a kustomization, from which its files are read. */
 export interface Root {

@@ -1,6 +1,6 @@
 // After objects are renamed, the fields that refer to them follow. Upstream: Kustomize's nameReference transformer.
-import { refuse } from "../errors.ts"
-import { isFields, own, stringAt, type Fields } from "../mutable.ts"
+import { refuse } from "../../command-kit/errors.ts"
+import { isFields, own, stringAt, type Fields } from "../../command-kit/mutable.ts"
 import { podTemplatePaths, visitPath } from "./field-paths.ts"
 import { effectiveNamespace, idOf, idText, isClusterScoped, type Resource } from "./resource.ts"
 

@@ -1,7 +1,7 @@
 // `replacements` copy a field of one resource into fields of others.
-import type { Run } from "../asks.ts"
-import { refuse } from "../errors.ts"
-import { deepCopy, isFields, own, put, stringAt } from "../mutable.ts"
+import type { Run } from "../../command-kit/asks.ts"
+import { refuse } from "../../command-kit/errors.ts"
+import { deepCopy, isFields, own, put, stringAt } from "../../command-kit/mutable.ts"
 import { decodeReplacements, type Replacement, type ReplacementOptions } from "./kustomization.ts"
 import { loadFile, type Root } from "./loader.ts"
 import { isSelected, parseYaml, type Resource } from "./resource.ts"

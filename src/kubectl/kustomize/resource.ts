@@ -3,9 +3,9 @@ import { matches, type Labels } from "../../api/selectors.ts"
 import { complaint } from "../../api/yaml-words.ts"
 import { readDocuments } from "../../api/yaml.ts"
 import { compiledTypes } from "../discovery.ts"
-import { refuse } from "../errors.ts"
-import { childOf, deepCopy, isFields, stringAt, valueAt, type Fields } from "../mutable.ts"
-import { compileRegexp } from "../regexp.ts"
+import { refuse } from "../../command-kit/errors.ts"
+import { childOf, deepCopy, isFields, stringAt, valueAt, type Fields } from "../../command-kit/mutable.ts"
+import { compileRegexp } from "../../command-kit/regexp.ts"
 import type { Selector } from "./kustomization.ts"
 
 export interface ResourceId {

@@ -3,8 +3,8 @@
 import { patchMarker, type PatchField, type PatchSchema } from "../../api/patch/patch-schema.ts"
 import { definitionOf, patchSchemaOf } from "../../api/schema/definition.ts"
 import { builtIn, compiledTypes } from "../discovery.ts"
-import { refuse } from "../errors.ts"
-import { deepCopy, isFields, own, put, stringAt, valueAt, type Fields } from "../mutable.ts"
+import { refuse } from "../../command-kit/errors.ts"
+import { deepCopy, isFields, own, put, stringAt, valueAt, type Fields } from "../../command-kit/mutable.ts"
 
 /** Returns the patched object, or undefined if the patch deletes it. */
 export function strategicMerge(object: Fields, patch: Fields): Fields | undefined {

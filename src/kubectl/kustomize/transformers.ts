@@ -1,6 +1,6 @@
 // The fields of a kustomization that change every resource. The paths are Kustomize's default field specs.
-import { refuse } from "../errors.ts"
-import { childOf, isFields, own, put, stringAt } from "../mutable.ts"
+import { refuse } from "../../command-kit/errors.ts"
+import { childOf, isFields, own, put, stringAt } from "../../command-kit/mutable.ts"
 import { podTemplatePaths, visitPath } from "./field-paths.ts"
 import type { Image, Labels, Pairs } from "./kustomization.ts"
 import { allIds, idOf, isClusterScoped, setMetadata, type Resource } from "./resource.ts"

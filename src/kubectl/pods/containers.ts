@@ -1,6 +1,6 @@
 import { goQuote } from "../../api/go-text.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { refuse } from "../errors.ts"
+import { refuse } from "../../command-kit/errors.ts"
 
 /** The container that commands take where none is said. */
 const defaultAnnotation = "kubectl.kubernetes.io/default-container"

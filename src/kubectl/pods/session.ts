@@ -1,10 +1,10 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { objectPath } from "../../api/path.ts"
 import { hearExecution } from "../../terminal/execution.ts"
-import { complain, type Run } from "../asks.ts"
+import { complain, type Run } from "../../command-kit/asks.ts"
 import type { Call } from "../command.ts"
-import { CommandError, refuse } from "../errors.ts"
-import type { Flag } from "../flags.ts"
+import { CommandError, refuse } from "../../command-kit/errors.ts"
+import type { Flag } from "../../command-kit/flags.ts"
 import { containerNamed, defaultContainer } from "./containers.ts"
 
 /** Whether what is typed here is read there, and whether as from a terminal. */

@@ -3,7 +3,7 @@ import { escapeTerminal } from "./escape.ts"
 import { goText } from "../../api/go-values.ts"
 import { JsonPath } from "../../api/jsonpath/evaluate.ts"
 import { JsonPathError } from "../../api/jsonpath/nodes.ts"
-import { tableStyle, tabulate } from "./tabwriter.ts"
+import { tableStyle, tabulate } from "../../command-kit/tabwriter.ts"
 
 export interface CustomColumn {
   readonly header: string

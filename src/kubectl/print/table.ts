@@ -4,7 +4,7 @@ import { labelsCell } from "../../api/kinds/workload-columns.ts"
 import type { GroupKind, ObjectMeta } from "../../api/meta.ts"
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 import { shownName } from "../output.ts"
-import { tableStyle, tabulate } from "./tabwriter.ts"
+import { tableStyle, tabulate } from "../../command-kit/tabwriter.ts"
 
 /** A Table of meta.k8s.io/v1, as far as it is shown. */
 export interface Table {

@@ -1,8 +1,8 @@
 import { get } from "node:http"
 import { afterAll, beforeAll, expect, it } from "vitest"
 import { WebSocket } from "ws"
-import { closeCodes, socketPath } from "../../bridge/protocol/live.ts"
-import type { Answer, Frame, Order } from "../../bridge/protocol/protocol.ts"
+import { closeCodes, socketPath } from "../../protocol/live.ts"
+import type { Answer, Frame, Order } from "../../protocol/protocol.ts"
 import { Serving, until } from "../fixtures/serving.ts"
 import { PageServer } from "./page-server.ts"
 

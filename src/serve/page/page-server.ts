@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type RequestListener } from "node:h
 import type { AddressInfo } from "node:net"
 import type { Duplex } from "node:stream"
 import { WebSocketServer, type WebSocket } from "ws"
-import { closeCodes, socketPath } from "../../bridge/protocol/live.ts"
+import { closeCodes, socketPath } from "../../protocol/live.ts"
 import type { Topology } from "../../cluster/topology.ts"
 import type { LiveCluster } from "../live-cluster.ts"
 import { isSameToken, randomToken } from "../token.ts"

@@ -2,7 +2,7 @@ import { isObject, type Json } from "../../base/json.ts"
 import { optional, record } from "../../base/shape/record.ts"
 import { oneOf, truth, whole } from "../../base/shape/scalars.ts"
 import { either, scalar, type Shape } from "../../base/shape/shape.ts"
-import type { Action, Order, TerminalOrder } from "../../bridge/protocol/protocol.ts"
+import type { Action, Order, TerminalOrder } from "../../protocol/protocol.ts"
 
 const string = scalar({}, (value) => (typeof value === "string" ? value : undefined), "a string")
 const none = scalar({}, (value) => (value === null ? true : undefined), "null")

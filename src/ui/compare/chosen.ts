@@ -1,6 +1,6 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import type { BranchView } from "../../bridge/protocol/time.ts"
+import type { BranchView } from "../../protocol/time.ts"
 import { useWorld } from "../engine/world.ts"
 
 /** The branch that was chosen to be put beside the one that is shown. */

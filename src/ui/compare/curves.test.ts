@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { seconds, type Micros } from "../../base/time.ts"
-import type { Curve } from "../../bridge/protocol/time.ts"
+import type { Curve } from "../../protocol/time.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
 import { sayText } from "../../messages/say.ts"
 import { courseText } from "./course-text.ts"

@@ -1,5 +1,5 @@
 import { micros, type Micros } from "../../base/time.ts"
-import type { Compared, Curve } from "../../bridge/protocol/time.ts"
+import type { Compared, Curve } from "../../protocol/time.ts"
 
 /** So much of the time before the two parted is shown, of what came after: to see what they parted from. */
 const before = 0.25

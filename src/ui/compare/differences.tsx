@@ -1,5 +1,5 @@
 import { useState } from "react"
-import type { Compared, Difference } from "../../bridge/protocol/time.ts"
+import type { Compared, Difference } from "../../protocol/time.ts"
 import { choose } from "../state/settings.ts"
 import { useText } from "../text.ts"
 

@@ -1,5 +1,5 @@
-import type { Compared } from "../../bridge/protocol/time.ts"
-import type { FlowCourse } from "../../bridge/protocol/traffic.ts"
+import type { Compared } from "../../protocol/time.ts"
+import type { FlowCourse } from "../../protocol/traffic.ts"
 import { useText } from "../text.ts"
 import { stretchOf } from "./curves.ts"
 

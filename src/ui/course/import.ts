@@ -1,4 +1,4 @@
-import { downloadBeside } from "../../bridge/protocol/embed-files.ts"
+import { downloadBeside } from "../../protocol/embed-files.ts"
 import type { Files, Library } from "../../lessons/contract.ts"
 import { sayText } from "../../messages/say.ts"
 import { listLessons } from "../engine/connection.ts"

@@ -1,6 +1,6 @@
 import { zipSync } from "fflate"
 import { expect, test, vi } from "vitest"
-import { downloadBeside } from "../../bridge/protocol/embed-files.ts"
+import { downloadBeside } from "../../protocol/embed-files.ts"
 import type { Files, Library } from "../../lessons/contract.ts"
 import { readShelf } from "../../lessons/read/shelf.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"

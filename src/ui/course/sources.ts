@@ -1,7 +1,7 @@
 // Reads lessons and scenarios from local files, zips and URLs, within the size limits.
 import { unzipSync } from "fflate"
 import { decodeText } from "../../base/decode-text.ts"
-import { contentLimits, type Download } from "../../bridge/protocol/embed-files.ts"
+import { contentLimits, type Download } from "../../protocol/embed-files.ts"
 import { contentOf, isContentFile } from "../../lessons/content.ts"
 import type { Files, Library } from "../../lessons/contract.ts"
 import { sayText } from "../../messages/say.ts"

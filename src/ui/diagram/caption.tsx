@@ -1,4 +1,4 @@
-import type { Line } from "../../bridge/protocol/protocol.ts"
+import type { Line } from "../../protocol/protocol.ts"
 import { sayLine } from "../../messages/say.ts"
 import { useSettings } from "../state/settings.ts"
 import { elapsedText } from "../time.ts"

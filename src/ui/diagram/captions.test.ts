@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { seconds } from "../../base/time.ts"
-import type { Line } from "../../bridge/protocol/protocol.ts"
+import type { Line } from "../../protocol/protocol.ts"
 import { nextCaptions, silent, type Captions } from "./captions.ts"
 
 let id = 0

@@ -1,4 +1,4 @@
-import type { EndpointView, ResourceView } from "../../bridge/protocol/protocol.ts"
+import type { EndpointView, ResourceView } from "../../protocol/protocol.ts"
 import type { Text } from "../../messages/say.ts"
 
 /** The Service that leads to the API servers: which processes on which machines, no Pod behind it says. */

@@ -1,5 +1,5 @@
 import { Crown } from "lucide-react"
-import type { ProcessView } from "../../bridge/protocol/protocol.ts"
+import type { ProcessView } from "../../protocol/protocol.ts"
 import { useText } from "../text.ts"
 
 /** Whether a process leads the others of its kind, or misses somebody who does. */

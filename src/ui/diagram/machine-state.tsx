@@ -1,5 +1,5 @@
 import { Unplug } from "lucide-react"
-import type { HostView } from "../../bridge/protocol/protocol.ts"
+import type { HostView } from "../../protocol/protocol.ts"
 import { useText } from "../text.ts"
 import { machineWords } from "./machine-words.ts"
 

@@ -1,5 +1,5 @@
 import { Power, PowerOff, Snowflake, type LucideIcon } from "lucide-react"
-import type { HostView, NodeView } from "../../bridge/protocol/protocol.ts"
+import type { HostView, NodeView } from "../../protocol/protocol.ts"
 import type { Message, Text } from "../../messages/say.ts"
 import { statusMessage } from "../widgets/shape.tsx"
 import { taintText } from "./taints.ts"

@@ -1,7 +1,7 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import { ChevronRight } from "lucide-react"
 import { unreachable } from "../../base/assert.ts"
-import type { HostView, ProcessView } from "../../bridge/protocol/protocol.ts"
+import type { HostView, ProcessView } from "../../protocol/protocol.ts"
 import { useWorld } from "../engine/world.ts"
 import { itemStyle, MenuItems } from "../palette/menu-items.tsx"
 import { actionsOfHost, actionsOfProcess, askWhatStops } from "../palette/of-machines.ts"

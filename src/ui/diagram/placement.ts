@@ -1,6 +1,6 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import type { HostView, PodView, ResourceView } from "../../bridge/protocol/protocol.ts"
+import type { HostView, PodView, ResourceView } from "../../protocol/protocol.ts"
 import { world, type World } from "../engine/world.ts"
 import { settings, type Settings } from "../state/settings.ts"
 import { clusterDns, isDeserted } from "./overview/breaks.ts"

@@ -1,5 +1,5 @@
 import { useEffect } from "react"
-import type { DiagramRequest } from "../../bridge/protocol/diagram.ts"
+import type { DiagramRequest } from "../../protocol/diagram.ts"
 import { requestDiagram } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useSettings } from "../state/settings.ts"

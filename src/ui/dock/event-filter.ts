@@ -1,4 +1,4 @@
-import type { Line } from "../../bridge/protocol/protocol.ts"
+import type { Line } from "../../protocol/protocol.ts"
 
 /**
  * Whether the event log shows a line. The user's own actions always show, and so do leader elections: their Leases are

@@ -1,6 +1,6 @@
 import { ArrowDown } from "lucide-react"
 import { memo, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react"
-import type { Line } from "../../bridge/protocol/protocol.ts"
+import type { Line } from "../../protocol/protocol.ts"
 import { inHistory, linesMax, linesUpToNow, world } from "../engine/world.ts"
 import { lineText, sayLine } from "../../messages/say.ts"
 import { useText } from "../text.ts"

@@ -1,5 +1,5 @@
 import { useShallow } from "zustand/react/shallow"
-import type { HostView } from "../../bridge/protocol/protocol.ts"
+import type { HostView } from "../../protocol/protocol.ts"
 import { machineWords } from "../diagram/machine-words.ts"
 import { doorWords } from "../diagram/door-words.ts"
 import { pendingRoom } from "../diagram/overview/layout.ts"

@@ -1,4 +1,4 @@
-import type { Line } from "../../bridge/protocol/protocol.ts"
+import type { Line } from "../../protocol/protocol.ts"
 
 /** Who a line is from, as a small shape: the reader a diamond, a warning a triangle, all else a dot. */
 export function ToneMark({ tone }: { readonly tone: Line["tone"] }) {

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test, vi } from "vitest"
-import type { Answer, Order } from "../../bridge/protocol/protocol.ts"
+import type { Answer, Order } from "../../protocol/protocol.ts"
 import { connect } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { SilentEngine } from "../fixtures/silent-engine.ts"

@@ -1,7 +1,7 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import { deployOperatorCommand, isOperatorFile } from "../../base/operator-file.ts"
-import type { Checked } from "../../bridge/protocol/protocol.ts"
+import type { Checked } from "../../protocol/protocol.ts"
 import { runLine } from "../state/command-log.ts"
 import { check } from "../engine/connection.ts"
 import type { Finished } from "../engine/runs.ts"

@@ -1,5 +1,5 @@
 import { isObject, type JsonObject } from "../../base/json.ts"
-import type { Checked, CheckedProblem } from "../../bridge/protocol/protocol.ts"
+import type { Checked, CheckedProblem } from "../../protocol/protocol.ts"
 import type { Finder, Place } from "./places.ts"
 
 /** Something to say about a stretch of the text. */

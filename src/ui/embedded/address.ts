@@ -1,5 +1,5 @@
-import type { ClusterView } from "../../bridge/protocol/embed.ts"
-import { latestProfile } from "../../bridge/protocol/time.ts"
+import type { ClusterView } from "../../protocol/embed.ts"
+import { latestProfile } from "../../protocol/time.ts"
 import { diagramViews } from "../../lessons/contract.ts"
 import { themes, tabs, type Tab, type Theme } from "../state/settings.ts"
 

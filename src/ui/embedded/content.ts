@@ -1,4 +1,4 @@
-import type { Download } from "../../bridge/protocol/embed-files.ts"
+import type { Download } from "../../protocol/embed-files.ts"
 import { sayText } from "../../messages/say.ts"
 import { importUrl } from "../course/import.ts"
 import { library, showError } from "../course/library.ts"

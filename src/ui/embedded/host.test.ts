@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { ClusterOrder } from "../../bridge/protocol/embed.ts"
+import type { ClusterOrder } from "../../protocol/embed.ts"
 import { orderFrom } from "./host.ts"
 
 const host = { window: {}, origin: "https://docs.example" }

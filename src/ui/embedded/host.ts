@@ -1,6 +1,6 @@
-import type { ClusterNews, ClusterOrder, Enveloped } from "../../bridge/protocol/embed.ts"
-import type { FileRequest } from "../../bridge/protocol/embed-files.ts"
-import type { SnapshotMessage } from "../../bridge/protocol/embed-snapshot.ts"
+import type { ClusterNews, ClusterOrder, Enveloped } from "../../protocol/embed.ts"
+import type { FileRequest } from "../../protocol/embed-files.ts"
+import type { SnapshotMessage } from "../../protocol/embed-snapshot.ts"
 import { onNews } from "../state/announcements.ts"
 import { readOrder } from "./orders.ts"
 

@@ -1,4 +1,4 @@
-import type { EngineHandle } from "../../bridge/protocol/protocol.ts"
+import type { EngineHandle } from "../../protocol/protocol.ts"
 import { refuse } from "../engine/world.ts"
 import { whyRefused } from "../text.ts"
 import { isSandboxed, visit } from "../state/visit.ts"

@@ -1,5 +1,5 @@
 import { isObject } from "../../base/json.ts"
-import type { ClusterOrder } from "../../bridge/protocol/embed.ts"
+import type { ClusterOrder } from "../../protocol/embed.ts"
 import { themes } from "../state/settings.ts"
 
 /** The latest moment that may be asked for: a day. Whoever asks for it has the reader's machine run it. */

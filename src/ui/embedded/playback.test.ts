@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { seconds } from "../../base/time.ts"
-import type { Saved } from "../../bridge/protocol/time.ts"
+import type { Saved } from "../../protocol/time.ts"
 import { loopOf } from "./playback.ts"
 
 const recording = (now: number, ...actions: number[]) =>

@@ -1,4 +1,4 @@
-import type { Saved } from "../../bridge/protocol/time.ts"
+import type { Saved } from "../../protocol/time.ts"
 import type { DiagramView } from "../../lessons/contract.ts"
 import { diagramView, showView } from "../diagram/view.ts"
 import { draft, type Draft } from "../editor/draft.ts"

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest"
-import type { Order } from "../../bridge/protocol/protocol.ts"
+import type { Order } from "../../protocol/protocol.ts"
 import { connect } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { SilentEngine } from "../fixtures/silent-engine.ts"

@@ -1,6 +1,6 @@
 import type { Micros } from "../../base/time.ts"
-import type { Answer, EngineHandle } from "../../bridge/protocol/protocol.ts"
-import type { Saved } from "../../bridge/protocol/time.ts"
+import type { Answer, EngineHandle } from "../../protocol/protocol.ts"
+import type { Saved } from "../../protocol/time.ts"
 import { showView } from "../diagram/view.ts"
 import { applyDraft, draft, replaceDraft } from "../editor/draft.ts"
 import { tooMuch } from "../editor/limits.ts"

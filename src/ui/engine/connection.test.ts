@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from "vitest"
-import type { Answer, EngineHandle, Order } from "../../bridge/protocol/protocol.ts"
-import type { Saved } from "../../bridge/protocol/time.ts"
+import type { Answer, EngineHandle, Order } from "../../protocol/protocol.ts"
+import type { Saved } from "../../protocol/time.ts"
 import { act, check, connect, follow, openWorld, peek, run, save, watch } from "./connection.ts"
 import { world } from "./world.ts"
 

@@ -8,28 +8,12 @@ import type {
   Listed,
   ScenarioRead,
   ScenarioWritten,
-} from "../../bridge/protocol/lesson.ts"
-import type { Evaluated, PlayInput, Reached } from "../../bridge/protocol/scenario.ts"
-import type {
-  Action,
-  Answer,
-  Checked,
-  Completed,
-  EngineHandle,
-  Frame,
-  Order,
-  Peeked,
-} from "../../bridge/protocol/protocol.ts"
-import type { ExamResult } from "../../bridge/protocol/grading.ts"
-import type { SurveyAnswer, SurveyOrder } from "../../bridge/protocol/survey.ts"
-import {
-  headStart,
-  type Compared,
-  type Explained,
-  type Run,
-  type Saved,
-  type Source,
-} from "../../bridge/protocol/time.ts"
+} from "../../protocol/lesson.ts"
+import type { Evaluated, PlayInput, Reached } from "../../protocol/scenario.ts"
+import type { Action, Answer, Checked, Completed, EngineHandle, Frame, Order, Peeked } from "../../protocol/protocol.ts"
+import type { ExamResult } from "../../protocol/grading.ts"
+import type { SurveyAnswer, SurveyOrder } from "../../protocol/survey.ts"
+import { headStart, type Compared, type Explained, type Run, type Saved, type Source } from "../../protocol/time.ts"
 import type { Files } from "../../lessons/contract.ts"
 import type { Question } from "../../why/contract.ts"
 import { subjectOf } from "../state/selection.ts"
@@ -42,7 +26,7 @@ import { shownHops } from "./packet-sorts.ts"
 import { Questions, type Finished, type Hearing, type HowToRun } from "./runs.ts"
 import { Traffic } from "./traffic.ts"
 import { merge, newWorld, onlyTimePassed, refuse, world, type World } from "./world.ts"
-import type { DiagramRequest } from "../../bridge/protocol/diagram.ts"
+import type { DiagramRequest } from "../../protocol/diagram.ts"
 import { laptopFiles, updateFiles } from "./laptop-files.ts"
 
 /** The page's one engine. Frames go to the store of the world and, where only the canvas wants them, to `traffic` and `clock`. */

@@ -1,7 +1,7 @@
 import { equalJson, type Json } from "../../base/json.ts"
 import type { Micros } from "../../base/time.ts"
-import type { DiagramData } from "../../bridge/protocol/diagram.ts"
-import type { HostView, NodeView, OtherBranchView } from "../../bridge/protocol/protocol.ts"
+import type { DiagramData } from "../../protocol/diagram.ts"
+import type { HostView, NodeView, OtherBranchView } from "../../protocol/protocol.ts"
 import { mergeFlows, noFlows, type Flows } from "./flows.ts"
 
 /** What a view draws of one branch at one moment. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { micros, seconds } from "../../base/time.ts"
-import type { Frame, Hop, HostView, Line } from "../../bridge/protocol/protocol.ts"
+import type { Frame, Hop, HostView, Line } from "../../protocol/protocol.ts"
 import { ModelClock } from "./model-clock.ts"
 import { traceMillis, Traffic } from "./traffic.ts"
 import { linesMax, linesUpToNow, merge, world } from "./world.ts"

@@ -1,4 +1,4 @@
-import type { FlowView, SpanView, TrafficView } from "../../bridge/protocol/traffic.ts"
+import type { FlowView, SpanView, TrafficView } from "../../protocol/traffic.ts"
 
 /** The traffic that users send, by flow: its spans are all that were told. */
 export type Flows = ReadonlyMap<string, FlowView>

@@ -1,6 +1,6 @@
 import { equalJson, type Json } from "../../base/json.ts"
 import { Table } from "../../base/table.ts"
-import type { Frame, PodView, ResourceView } from "../../bridge/protocol/protocol.ts"
+import type { Frame, PodView, ResourceView } from "../../protocol/protocol.ts"
 
 /**
  * The cluster's objects as the page has them, by key and in its order, and by what components ask for. A frame costs what it changes; what

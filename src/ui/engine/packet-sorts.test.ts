@@ -1,6 +1,6 @@
 import { expect, it } from "vitest"
 import { micros } from "../../base/time.ts"
-import type { Hop } from "../../bridge/protocol/protocol.ts"
+import type { Hop } from "../../protocol/protocol.ts"
 import { shownHops, sortOfHop } from "./packet-sorts.ts"
 
 const hop = (kind: string, rest: Partial<Hop> = {}): Hop => ({

@@ -1,4 +1,4 @@
-import type { Hop } from "../../bridge/protocol/protocol.ts"
+import type { Hop } from "../../protocol/protocol.ts"
 
 /** What messages are about. Probes do not leave their node, and are no messages of the network. */
 export type PacketSort = "api" | "heartbeats" | "dns" | "requests"

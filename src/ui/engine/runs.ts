@@ -5,8 +5,8 @@ import type {
   Listed,
   ScenarioRead,
   ScenarioWritten,
-} from "../../bridge/protocol/lesson.ts"
-import type { Evaluated, Reached } from "../../bridge/protocol/scenario.ts"
+} from "../../protocol/lesson.ts"
+import type { Evaluated, Reached } from "../../protocol/scenario.ts"
 import type {
   Checked,
   Completed,
@@ -15,10 +15,10 @@ import type {
   Output,
   Peeked,
   TerminalOutput,
-} from "../../bridge/protocol/protocol.ts"
-import type { ResultAnswer } from "../../bridge/protocol/grading.ts"
-import type { SurveyAnswer } from "../../bridge/protocol/survey.ts"
-import type { Compared, Explained, SavedAnswer } from "../../bridge/protocol/time.ts"
+} from "../../protocol/protocol.ts"
+import type { ResultAnswer } from "../../protocol/grading.ts"
+import type { SurveyAnswer } from "../../protocol/survey.ts"
+import type { Compared, Explained, SavedAnswer } from "../../protocol/time.ts"
 import { randomId } from "../platform/random-id.ts"
 
 /** What a line on the laptop came to. */

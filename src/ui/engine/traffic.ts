@@ -1,4 +1,4 @@
-import type { Hop } from "../../bridge/protocol/protocol.ts"
+import type { Hop } from "../../protocol/protocol.ts"
 
 /** So long a finished hop stays lit, in wall time. */
 export const traceMillis = 300

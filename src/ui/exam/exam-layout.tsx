@@ -1,6 +1,6 @@
 import { PenLine } from "lucide-react"
 import { useState, type ReactNode } from "react"
-import type { ExamView } from "../../bridge/protocol/grading.ts"
+import type { ExamView } from "../../protocol/grading.ts"
 import { EventLines } from "../dock/event-lines.tsx"
 import { Editor } from "../editor/editor.tsx"
 import { focusEditor } from "../editor/reveal.ts"

@@ -1,4 +1,4 @@
-import type { ExamView } from "../../bridge/protocol/grading.ts"
+import type { ExamView } from "../../protocol/grading.ts"
 import { useWorld } from "../engine/world.ts"
 import { usePlaybook, type Scenario } from "../scenario/playbook.ts"
 import { isEmbedded } from "../state/is-embedded.ts"

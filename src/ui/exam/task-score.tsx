@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import type { PlayView, TaskListView } from "../../bridge/protocol/scenario.ts"
+import type { PlayView, TaskListView } from "../../protocol/scenario.ts"
 import { useText } from "../text.ts"
 
 /** The verdict of a timed exam, and the points in each domain. */

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from "vitest"
 import type { Micros } from "../../base/time.ts"
-import type { PodView, ResourceView } from "../../bridge/protocol/protocol.ts"
+import type { PodView, ResourceView } from "../../protocol/protocol.ts"
 import { mergeChanged, noObjects, type ObjectsSeen } from "../engine/objects.ts"
 import { groupsOf, hasWork } from "./tree.ts"
 

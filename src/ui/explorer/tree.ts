@@ -1,4 +1,4 @@
-import type { PodView, ResourceView } from "../../bridge/protocol/protocol.ts"
+import type { PodView, ResourceView } from "../../protocol/protocol.ts"
 import type { World } from "../engine/world.ts"
 
 /** A group of the list: a kind, and those of its objects that nobody keeps. What they keep is found under them. */

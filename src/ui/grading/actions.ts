@@ -1,6 +1,6 @@
 import { readText } from "../../base/decode-text.ts"
 import { gradeAll, type Grader } from "../../bridge/grading/sheet.ts"
-import type { Grade, GradedRun, Submission } from "../../bridge/protocol/grading.ts"
+import type { Grade, GradedRun, Submission } from "../../protocol/grading.ts"
 import { startWorker } from "../../bridge/worker/start-worker.ts"
 import { sayText } from "../../messages/say.ts"
 import type { DrillTitle } from "../../lessons/contract.ts"

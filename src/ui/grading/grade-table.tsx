@@ -1,6 +1,6 @@
 import type { ReactNode } from "react"
 import { goalColumns, notesOf } from "../../bridge/grading/sheet.ts"
-import type { Grade } from "../../bridge/protocol/grading.ts"
+import type { Grade } from "../../protocol/grading.ts"
 import { Act } from "../lesson/card.tsx"
 import { titleOf } from "../scenario/front.tsx"
 import { useText } from "../text.ts"

@@ -1,5 +1,5 @@
 import { createStore } from "zustand/vanilla"
-import type { Grade, Submission } from "../../bridge/protocol/grading.ts"
+import type { Grade, Submission } from "../../protocol/grading.ts"
 import type { Scenario } from "../scenario/playbook.ts"
 
 interface Grading {

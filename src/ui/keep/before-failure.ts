@@ -1,6 +1,6 @@
 import { listAt, numberAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
-import type { Failed } from "../../bridge/protocol/protocol.ts"
+import type { Failed } from "../../protocol/protocol.ts"
 
 /** What was given so shortly before may have led there; without it a world goes back so far. */
 const nearMicros = 10_000_000

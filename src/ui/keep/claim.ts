@@ -1,6 +1,6 @@
 import { isObject } from "../../base/json.ts"
 import { minutes, type Micros } from "../../base/time.ts"
-import { epochMicros, latestProfile, type Saved, type SavedBranch } from "../../bridge/protocol/time.ts"
+import { epochMicros, latestProfile, type Saved, type SavedBranch } from "../../protocol/time.ts"
 import { storage } from "../state/storage.ts"
 import { isListable, Shelf, type Kept } from "./shelf.ts"
 import { hold, newId, remembersId } from "./tab.ts"

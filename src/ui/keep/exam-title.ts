@@ -1,5 +1,5 @@
 import { textAt } from "../../base/json-path.ts"
-import type { PlayInput } from "../../bridge/protocol/scenario.ts"
+import type { PlayInput } from "../../protocol/scenario.ts"
 
 interface Recorded {
   readonly branches: readonly { readonly inputs: readonly { readonly body: { readonly type: string } }[] }[]

@@ -1,6 +1,6 @@
 import { createStore, del, delMany, entries, get, keys, set, type UseStore } from "idb-keyval"
 import { isObject, type Json } from "../../base/json.ts"
-import type { Saved } from "../../bridge/protocol/time.ts"
+import type { Saved } from "../../protocol/time.ts"
 
 /** A cluster that the browser keeps. */
 export interface Kept {

@@ -1,6 +1,6 @@
 import type { Micros } from "../../base/time.ts"
-import type { Failed } from "../../bridge/protocol/protocol.ts"
-import type { Saved, Source } from "../../bridge/protocol/time.ts"
+import type { Failed } from "../../protocol/protocol.ts"
+import type { Saved, Source } from "../../protocol/time.ts"
 import { openSource, pace, save } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { clockText } from "../time.ts"

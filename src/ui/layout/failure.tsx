@@ -1,6 +1,6 @@
 import { OctagonAlert, X } from "lucide-react"
-import { interpreterUnavailable } from "../../bridge/protocol/interpreter.ts"
-import type { Failed } from "../../bridge/protocol/protocol.ts"
+import { interpreterUnavailable } from "../../protocol/interpreter.ts"
+import type { Failed } from "../../protocol/protocol.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { download } from "../keep/download.ts"

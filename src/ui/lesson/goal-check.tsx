@@ -1,6 +1,6 @@
 import { CircleCheck, FastForward, Flag, Lightbulb, Play, RotateCcw, SquareTerminal } from "lucide-react"
 import { useState } from "react"
-import type { PlayView } from "../../bridge/protocol/scenario.ts"
+import type { PlayView } from "../../protocol/scenario.ts"
 import type { Lesson, Step } from "../../lessons/contract.ts"
 import type { Text } from "../../messages/say.ts"
 import { pace } from "../engine/connection.ts"

@@ -1,6 +1,6 @@
 import { fingerprint } from "../../base/hash.ts"
 import { micros, millis, minutes, seconds } from "../../base/time.ts"
-import type { Line } from "../../bridge/protocol/protocol.ts"
+import type { Line } from "../../protocol/protocol.ts"
 import type { Lesson, Step } from "../../lessons/contract.ts"
 import { valueMax } from "../../lessons/progress.ts"
 import { realign } from "../../lessons/realign.ts"
@@ -32,7 +32,7 @@ import { scrubTo } from "../timeline/scrub.ts"
 import { classroom, takeTurn } from "./classroom.ts"
 import { learnt, setJourney, untaken, type Journey } from "./progress.ts"
 import { bundleOf, importedAs, lessonsIn, library, loadLibrary } from "../course/library.ts"
-import type { LessonRead } from "../../bridge/protocol/lesson.ts"
+import type { LessonRead } from "../../protocol/lesson.ts"
 
 /** Who waits for a goal need not wait by the clock. */
 export const decidingSpeed = 30

@@ -1,6 +1,6 @@
 import { createStore } from "zustand/vanilla"
-import { closeCodes, socketPath } from "../../bridge/protocol/live.ts"
-import type { Answer, EngineHandle, Order } from "../../bridge/protocol/protocol.ts"
+import { closeCodes, socketPath } from "../../protocol/live.ts"
+import type { Answer, EngineHandle, Order } from "../../protocol/protocol.ts"
 
 type CloseReason = keyof typeof closeCodes | "lost"
 

@@ -10,7 +10,7 @@ import {
   Trash2,
   type LucideIcon,
 } from "lucide-react"
-import type { HostView, NodeView, PodView, ResourceView } from "../../bridge/protocol/protocol.ts"
+import type { HostView, NodeView, PodView, ResourceView } from "../../protocol/protocol.ts"
 import type { Text } from "../../messages/say.ts"
 import { runLine } from "../state/command-log.ts"
 import { commandsOf, type Commandable, type ObjectCommand } from "../commands.ts"

@@ -1,4 +1,4 @@
-import type { MachineAction } from "../../bridge/protocol/protocol.ts"
+import type { MachineAction } from "../../protocol/protocol.ts"
 import { machineActions } from "../palette/of-machines.ts"
 import { useText } from "../text.ts"
 

@@ -1,4 +1,4 @@
-import type { LoadBalancerView } from "../../bridge/protocol/protocol.ts"
+import type { LoadBalancerView } from "../../protocol/protocol.ts"
 import { useText } from "../text.ts"
 import { Facts, Section } from "./section.tsx"
 

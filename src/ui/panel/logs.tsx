@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "react"
 import { listAt, nameOf, textAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
-import type { PodView } from "../../bridge/protocol/protocol.ts"
+import type { PodView } from "../../protocol/protocol.ts"
 import { watch } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"

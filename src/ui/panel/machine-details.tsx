@@ -1,5 +1,5 @@
 import { SquareTerminal, Trash2 } from "lucide-react"
-import type { HostView, NodeView } from "../../bridge/protocol/protocol.ts"
+import type { HostView, NodeView } from "../../protocol/protocol.ts"
 import { hostActions, processActions } from "../actions.ts"
 import { machineSentences, machineWords } from "../diagram/machine-words.ts"
 import { processCondition, processSign } from "../diagram/process-status.ts"

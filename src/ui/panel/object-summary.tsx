@@ -1,6 +1,6 @@
 import { listAt, nameOf, textAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
-import type { PodView, ResourceView } from "../../bridge/protocol/protocol.ts"
+import type { PodView, ResourceView } from "../../protocol/protocol.ts"
 import { useWorld } from "../engine/world.ts"
 import { lineText } from "../../messages/say.ts"
 import { useText } from "../text.ts"

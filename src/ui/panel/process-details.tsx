@@ -1,4 +1,4 @@
-import type { HostView, ProcessView } from "../../bridge/protocol/protocol.ts"
+import type { HostView, ProcessView } from "../../protocol/protocol.ts"
 import { processActions } from "../actions.ts"
 import { Leading } from "../diagram/leading.tsx"
 import { processCondition, processSign } from "../diagram/process-status.ts"

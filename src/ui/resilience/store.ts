@@ -1,5 +1,5 @@
 import { createStore } from "zustand/vanilla"
-import type { ManifestTestAnswer, ManifestTestRequest } from "../../bridge/protocol/resilience.ts"
+import type { ManifestTestAnswer, ManifestTestRequest } from "../../protocol/resilience.ts"
 import { startWorker } from "../../bridge/worker/start-worker.ts"
 
 const seeds = 3

@@ -1,6 +1,6 @@
 import { useEffect, type ReactNode } from "react"
 import { useStore } from "zustand"
-import type { DisruptionResult, Loss, Report } from "../../bridge/protocol/resilience.ts"
+import type { DisruptionResult, Loss, Report } from "../../protocol/resilience.ts"
 import { draft } from "../editor/draft.ts"
 import { openText } from "../keep/keeper.ts"
 import { Act, Acts } from "../lesson/card.tsx"

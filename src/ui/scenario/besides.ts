@@ -1,5 +1,5 @@
 import shop from "../../../lessons/scenarios/shop.yaml?raw"
-import type { ScenarioRead } from "../../bridge/protocol/lesson.ts"
+import type { ScenarioRead } from "../../protocol/lesson.ts"
 import type { Files } from "../../lessons/contract.ts"
 import { readScenario } from "../engine/connection.ts"
 import { playbook, titleIn } from "./playbook.ts"

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react"
-import type { Debriefed } from "../../bridge/protocol/lesson.ts"
-import type { PlayView } from "../../bridge/protocol/scenario.ts"
+import type { Debriefed } from "../../protocol/lesson.ts"
+import type { PlayView } from "../../protocol/scenario.ts"
 import { readDebrief, save } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { Blocks, type Values } from "../lesson/words.tsx"

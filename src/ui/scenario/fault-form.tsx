@@ -1,7 +1,7 @@
 import { Zap } from "lucide-react"
 import { useState, type ReactNode } from "react"
 import type { Json, JsonObject } from "../../base/json.ts"
-import type { FaultFacts } from "../../bridge/protocol/lesson.ts"
+import type { FaultFacts } from "../../protocol/lesson.ts"
 import { useWorld, type World } from "../engine/world.ts"
 import { Act, Acts } from "../lesson/card.tsx"
 import type { Message } from "../../messages/say.ts"

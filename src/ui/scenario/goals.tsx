@@ -1,6 +1,6 @@
 import { Circle, CircleCheck, CircleDashed, CircleX } from "lucide-react"
 import { useState } from "react"
-import type { PlayView } from "../../bridge/protocol/scenario.ts"
+import type { PlayView } from "../../protocol/scenario.ts"
 import type { Text } from "../../messages/say.ts"
 import { useWorld } from "../engine/world.ts"
 import { Act } from "../lesson/card.tsx"

@@ -1,6 +1,6 @@
 import { Clapperboard, Download, FastForward, PenLine } from "lucide-react"
 import { useEffect, useState } from "react"
-import type { PlayView } from "../../bridge/protocol/scenario.ts"
+import type { PlayView } from "../../protocol/scenario.ts"
 import { useWorld } from "../engine/world.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { downloadText } from "../keep/download.ts"

@@ -1,6 +1,6 @@
 import { EyeOff, FastForward, Lightbulb, Play } from "lucide-react"
 import { useEffect, type ReactNode } from "react"
-import type { PlayView } from "../../bridge/protocol/scenario.ts"
+import type { PlayView } from "../../protocol/scenario.ts"
 import { sayLine } from "../../messages/say.ts"
 import { dark, lit } from "../diagram/lit.ts"
 import { pace } from "../engine/connection.ts"

@@ -1,8 +1,8 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import { text } from "../../base/json-path.ts"
-import type { FaultFacts, ScenarioRead, Staged } from "../../bridge/protocol/lesson.ts"
-import type { PlayView } from "../../bridge/protocol/scenario.ts"
+import type { FaultFacts, ScenarioRead, Staged } from "../../protocol/lesson.ts"
+import type { PlayView } from "../../protocol/scenario.ts"
 import type { DrillTitle } from "../../lessons/contract.ts"
 
 export type Scenario = NonNullable<ScenarioRead["scenario"]>

@@ -1,6 +1,6 @@
 import type { JsonObject } from "../../base/json.ts"
-import type { ScenarioWritten, Staged } from "../../bridge/protocol/lesson.ts"
-import type { PlayView } from "../../bridge/protocol/scenario.ts"
+import type { ScenarioWritten, Staged } from "../../protocol/lesson.ts"
+import type { PlayView } from "../../protocol/scenario.ts"
 import { listFaults, pace, readScenario, tellPlay, writeScenario } from "../engine/connection.ts"
 import { sayText } from "../../messages/say.ts"
 import { inHistory, world } from "../engine/world.ts"

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from "react"
-import type { TaskListView } from "../../bridge/protocol/scenario.ts"
+import type { TaskListView } from "../../protocol/scenario.ts"
 import type { Micros } from "../../base/time.ts"
 import { pace, tellPlay } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"

@@ -1,6 +1,6 @@
 import { CircleCheck, CircleX, Flag } from "lucide-react"
 import { useEffect, useRef, type ReactNode } from "react"
-import type { TaskReview, TaskView } from "../../bridge/protocol/scenario.ts"
+import type { TaskReview, TaskView } from "../../protocol/scenario.ts"
 import { useKeeping } from "../keep/keeping.ts"
 import { Act } from "../lesson/card.tsx"
 import { Code } from "../lesson/words.tsx"

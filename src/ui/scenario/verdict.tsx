@@ -1,6 +1,6 @@
 import { CircleCheck, CircleX, Flag, RotateCcw } from "lucide-react"
 import { useState } from "react"
-import type { PlayView } from "../../bridge/protocol/scenario.ts"
+import type { PlayView } from "../../protocol/scenario.ts"
 import { inHistory, useWorld } from "../engine/world.ts"
 import { Act, Acts } from "../lesson/card.tsx"
 import { useText } from "../text.ts"

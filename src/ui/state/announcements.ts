@@ -1,4 +1,4 @@
-import type { ClusterNews } from "../../bridge/protocol/embed.ts"
+import type { ClusterNews } from "../../protocol/embed.ts"
 
 /**
  * What a page around this one may want to know: lessons and scenarios tell it here, whether or not anybody listens. Only an embed hands

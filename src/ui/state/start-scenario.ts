@@ -1,5 +1,5 @@
 import type { JsonObject } from "../../base/json.ts"
-import type { PlayInput } from "../../bridge/protocol/scenario.ts"
+import type { PlayInput } from "../../protocol/scenario.ts"
 import { pace, tellPlay } from "../engine/connection.ts"
 import { world, worldOpens, type World } from "../engine/world.ts"
 import { isEmbedded } from "./is-embedded.ts"

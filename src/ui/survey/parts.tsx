@@ -1,6 +1,6 @@
 import { ChevronRight } from "lucide-react"
 import { useEffect, useRef, useState } from "react"
-import { abilities, type Finding, type Survey } from "../../bridge/protocol/survey.ts"
+import { abilities, type Finding, type Survey } from "../../protocol/survey.ts"
 import { survey } from "../engine/connection.ts"
 import { useText } from "../text.ts"
 import { StatusShape } from "../widgets/shape.tsx"

@@ -1,4 +1,4 @@
-import type { Finding } from "../../bridge/protocol/survey.ts"
+import type { Finding } from "../../protocol/survey.ts"
 import type { Status } from "../widgets/shape.tsx"
 
 export const signs: Readonly<Record<Finding["works"], Status>> = {

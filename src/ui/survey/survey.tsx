@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react"
-import { abilities, type Findings, type Survey as Surveyed } from "../../bridge/protocol/survey.ts"
+import { abilities, type Findings, type Survey as Surveyed } from "../../protocol/survey.ts"
 import type { Micros } from "../../base/time.ts"
 import { focusDiagram } from "../diagram/focus.ts"
 import { survey } from "../engine/connection.ts"

@@ -1,4 +1,4 @@
-import type { Candidate } from "../../bridge/protocol/protocol.ts"
+import type { Candidate } from "../../protocol/protocol.ts"
 import { textWidth } from "./width.ts"
 
 /** More than these would push everything else off the screen. */

@@ -1,6 +1,6 @@
 import type { Micros } from "../../base/time.ts"
-import type { Candidate, TerminalOutput } from "../../bridge/protocol/protocol.ts"
-import type { BranchView } from "../../bridge/protocol/time.ts"
+import type { Candidate, TerminalOutput } from "../../protocol/protocol.ts"
+import type { BranchView } from "../../protocol/time.ts"
 
 /** Where a session is shown. */
 export interface Screen {

@@ -1,7 +1,7 @@
 import headless from "@xterm/headless"
 import { expect, test } from "vitest"
 import { micros } from "../../base/time.ts"
-import type { Candidate, TerminalOutput } from "../../bridge/protocol/protocol.ts"
+import type { Candidate, TerminalOutput } from "../../protocol/protocol.ts"
 import { History } from "./history.ts"
 import { Session } from "./session.ts"
 import type { Outside } from "./session-contract.ts"

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla"
 import { unreachable } from "../../base/assert.ts"
 import { micros, type Micros } from "../../base/time.ts"
-import type { TerminalOutput } from "../../bridge/protocol/protocol.ts"
+import type { TerminalOutput } from "../../protocol/protocol.ts"
 import { listing } from "./candidates.ts"
 import type { History } from "./history.ts"
 import { keysOf, type Key } from "./keys.ts"

@@ -1,5 +1,5 @@
 import { micros, type Micros } from "../../base/time.ts"
-import type { BranchView } from "../../bridge/protocol/time.ts"
+import type { BranchView } from "../../protocol/time.ts"
 
 /** Something that a session has shown. */
 export interface Entry {

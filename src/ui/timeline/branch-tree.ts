@@ -1,4 +1,4 @@
-import type { BranchView } from "../../bridge/protocol/time.ts"
+import type { BranchView } from "../../protocol/time.ts"
 
 /** A branch and how deep it lies below the first one. */
 export interface BranchRow {

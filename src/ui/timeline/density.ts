@@ -1,5 +1,5 @@
 import type { Micros } from "../../base/time.ts"
-import type { TimelineView } from "../../bridge/protocol/time.ts"
+import type { TimelineView } from "../../protocol/time.ts"
 
 /** A bar of so many pixels, so that there is an eye for it. */
 const barPixels = 4

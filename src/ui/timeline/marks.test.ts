@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { seconds } from "../../base/time.ts"
-import type { Line } from "../../bridge/protocol/protocol.ts"
+import type { Line } from "../../protocol/protocol.ts"
 import { markAfter, markBefore, placed, sortOf } from "./marks.ts"
 
 const line = (id: number, at: number, tone: Line["tone"], say = ""): Line => ({

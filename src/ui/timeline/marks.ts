@@ -1,5 +1,5 @@
 import type { Micros } from "../../base/time.ts"
-import type { Line } from "../../bridge/protocol/protocol.ts"
+import type { Line } from "../../protocol/protocol.ts"
 import { placeOf } from "./scale.ts"
 
 /** What a mark stands for: what the reader wrote, broke or mended, what failed, and what else changed. */

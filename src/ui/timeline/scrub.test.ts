@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from "vitest"
 import { micros, seconds } from "../../base/time.ts"
-import type { Answer, EngineHandle, Frame, Line, Order } from "../../bridge/protocol/protocol.ts"
+import type { Answer, EngineHandle, Frame, Line, Order } from "../../protocol/protocol.ts"
 import { connect } from "../engine/connection.ts"
 import { linesUpToNow, world } from "../engine/world.ts"
 import { continueHere, grasp, letGo, scrub, scrubTo, toNext, toPresent, toPrevious } from "./scrub.ts"

@@ -1,6 +1,6 @@
 import { Undo2 } from "lucide-react"
 import { useEffect, useRef, useState } from "react"
-import type { Line } from "../../bridge/protocol/protocol.ts"
+import type { Line } from "../../protocol/protocol.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { lineText } from "../../messages/say.ts"
 import { isEmbedded } from "../state/is-embedded.ts"

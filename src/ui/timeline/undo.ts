@@ -1,5 +1,5 @@
 import { micros, type Micros } from "../../base/time.ts"
-import type { Line } from "../../bridge/protocol/protocol.ts"
+import type { Line } from "../../protocol/protocol.ts"
 import type { Text } from "../../messages/say.ts"
 import { fork, pace, seek } from "../engine/connection.ts"
 import { linesUpToNow, world } from "../engine/world.ts"

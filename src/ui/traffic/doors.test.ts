@@ -1,6 +1,6 @@
 import { expect, it } from "vitest"
 import { micros, seconds } from "../../base/time.ts"
-import type { FlowView } from "../../bridge/protocol/traffic.ts"
+import type { FlowView } from "../../protocol/traffic.ts"
 import { passingOf } from "./doors.ts"
 
 const flow = (id: string, target: string, rest: Partial<FlowView> = {}): readonly [string, FlowView] => [

@@ -1,6 +1,6 @@
 import { micros, type Micros } from "../../base/time.ts"
-import type { ResourceView } from "../../bridge/protocol/protocol.ts"
-import type { FlowView } from "../../bridge/protocol/traffic.ts"
+import type { ResourceView } from "../../protocol/protocol.ts"
+import type { FlowView } from "../../protocol/traffic.ts"
 import type { Flows } from "../engine/flows.ts"
 import { latelyOf } from "./figures.ts"
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest"
 import { micros, seconds } from "../../base/time.ts"
-import type { FlowView, SpanView } from "../../bridge/protocol/traffic.ts"
+import type { FlowView, SpanView } from "../../protocol/traffic.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
 import { sayText } from "../../messages/say.ts"
 import { mergeFlows, noFlows } from "../engine/flows.ts"

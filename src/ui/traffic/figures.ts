@@ -1,6 +1,6 @@
 import { groupBy } from "../../base/group.ts"
 import { micros, seconds, type Micros } from "../../base/time.ts"
-import { percentile, type FlowView, type SpanView } from "../../bridge/protocol/traffic.ts"
+import { percentile, type FlowView, type SpanView } from "../../protocol/traffic.ts"
 import type { Message, Text } from "../../messages/say.ts"
 
 /** What became of requests in a span of time, in the terms of a chart. */

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from "react"
-import type { FlowView, PathView } from "../../bridge/protocol/traffic.ts"
+import type { FlowView, PathView } from "../../protocol/traffic.ts"
 import { useWorld } from "../engine/world.ts"
 import type { Text } from "../../messages/say.ts"
 import { choose } from "../state/settings.ts"

@@ -1,5 +1,5 @@
-import type { PodView, ResourceView } from "../../bridge/protocol/protocol.ts"
-import type { FlowView } from "../../bridge/protocol/traffic.ts"
+import type { PodView, ResourceView } from "../../protocol/protocol.ts"
+import type { FlowView } from "../../protocol/traffic.ts"
 import { lineText } from "../../messages/say.ts"
 import { useWorld, type World } from "../engine/world.ts"
 import { choose } from "../state/settings.ts"

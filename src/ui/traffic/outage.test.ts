@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
 import { seconds } from "../../base/time.ts"
-import type { Line } from "../../bridge/protocol/protocol.ts"
-import type { SpanView } from "../../bridge/protocol/traffic.ts"
+import type { Line } from "../../protocol/protocol.ts"
+import type { SpanView } from "../../protocol/traffic.ts"
 import { endOf, lastOutage } from "./outage.ts"
 
 /** A second, with so many failures at a place. */

@@ -1,6 +1,6 @@
 import { micros, seconds, type Micros } from "../../base/time.ts"
-import type { Line } from "../../bridge/protocol/protocol.ts"
-import type { FlowView, SpanView } from "../../bridge/protocol/traffic.ts"
+import type { Line } from "../../protocol/protocol.ts"
+import type { FlowView, SpanView } from "../../protocol/traffic.ts"
 
 /** A time in which requests failed. */
 export interface Outage {

@@ -1,6 +1,6 @@
 import { useMemo } from "react"
 import { micros } from "../../base/time.ts"
-import type { ResourceView } from "../../bridge/protocol/protocol.ts"
+import type { ResourceView } from "../../protocol/protocol.ts"
 import type { Text } from "../../messages/say.ts"
 import { useWorld } from "../engine/world.ts"
 import { passingOf, secondOf, type Passing } from "./doors.ts"

@@ -1,4 +1,4 @@
-import type { Hop, Line, PodView } from "../../bridge/protocol/protocol.ts"
+import type { Hop, Line, PodView } from "../../protocol/protocol.ts"
 import { lineText } from "../../messages/say.ts"
 import { world } from "../engine/world.ts"
 import { subjectOf } from "../state/selection.ts"

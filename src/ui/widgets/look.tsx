@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import type { Look } from "../../bridge/protocol/protocol.ts"
+import type { Look } from "../../protocol/protocol.ts"
 import { StatusShape } from "./shape.tsx"
 
 /** The sign of an object's look; kinds that are neither well nor unwell have none. */

@@ -1,5 +1,5 @@
 import { memo } from "react"
-import type { Look } from "../../bridge/protocol/protocol.ts"
+import type { Look } from "../../protocol/protocol.ts"
 import type { Message } from "../../messages/say.ts"
 
 export type Status = Look

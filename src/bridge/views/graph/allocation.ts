@@ -1,7 +1,7 @@
 import type { INode } from "kubernetes-models/v1"
 import type { Served } from "../../../api/meta.ts"
 import { amountsOf, podRequests } from "../../../api/rules/pod-requests.ts"
-import type { ObjectGraph } from "../../protocol/diagram.ts"
+import type { ObjectGraph } from "../../../protocol/diagram.ts"
 import { disksOn } from "./attachments.ts"
 import { pluralOf, type ObjectIndex } from "./object-index.ts"
 

@@ -3,7 +3,7 @@ import type { Pod } from "../../../api/kinds/core/pod/types.ts"
 import { allowsManyNodes, type VolumeAttachment } from "../../../api/rules/csi.ts"
 import { allClaimsOf, type Claim, type Volume } from "../../../api/rules/volume-matching.ts"
 import { derived } from "../../../base/memo.ts"
-import type { Fact } from "../../protocol/diagram.ts"
+import type { Fact } from "../../../protocol/diagram.ts"
 import { pluralOf, type ObjectIndex } from "./object-index.ts"
 
 const attachmentsIn = derived((index: ObjectIndex): readonly VolumeAttachment[] =>

@@ -1,6 +1,6 @@
 import type { ApiObject } from "../../../api/meta.ts"
-import type { GraphEdge, GraphObject, Role } from "../../protocol/diagram.ts"
-import type { ResourceView } from "../../protocol/protocol.ts"
+import type { GraphEdge, GraphObject, Role } from "../../../protocol/diagram.ts"
+import type { ResourceView } from "../../../protocol/protocol.ts"
 import type { ObjectIndex } from "./object-index.ts"
 
 /** A reference from one object to another, which may not exist. */

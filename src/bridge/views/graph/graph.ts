@@ -1,6 +1,6 @@
 import type { ApiObject } from "../../../api/meta.ts"
 import { isCustom } from "../../../cluster/store-keys.ts"
-import type { GraphEdge, GraphObject, ObjectGraph } from "../../protocol/diagram.ts"
+import type { GraphEdge, GraphObject, ObjectGraph } from "../../../protocol/diagram.ts"
 import type { Objects } from "../object-changes.ts"
 import { allocationOf } from "./allocation.ts"
 import type { GraphKind, Reference } from "./contract.ts"

@@ -1,6 +1,6 @@
 import type { Container, Pod, Volume } from "../../../api/kinds/core/pod/types.ts"
 import { claimNameOf } from "../../../api/rules/volume-matching.ts"
-import type { Fact } from "../../protocol/diagram.ts"
+import type { Fact } from "../../../protocol/diagram.ts"
 import type { ObjectIndex } from "./object-index.ts"
 
 /** A ConfigMap, Secret or PersistentVolumeClaim that a Pod refers to. */

@@ -1,7 +1,7 @@
 import type { Pod } from "../../../api/kinds/core/pod/types.ts"
 import type { ApiObject } from "../../../api/meta.ts"
 import { hashLabel } from "../../../controllers/daemonset/history.ts"
-import type { Revision } from "../../protocol/diagram.ts"
+import type { Revision } from "../../../protocol/diagram.ts"
 import { revisionOf } from "./kinds/replica-set.ts"
 import type { ObjectIndex } from "./object-index.ts"
 

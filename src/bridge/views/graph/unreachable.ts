@@ -3,7 +3,7 @@ import type { Pod } from "../../../api/kinds/core/pod/types.ts"
 import type { Served } from "../../../api/meta.ts"
 import { tolerates } from "../../../api/rules/tolerations.ts"
 import { formatTime, instant, parseInstant } from "../../../base/instant.ts"
-import type { Fact } from "../../protocol/diagram.ts"
+import type { Fact } from "../../../protocol/diagram.ts"
 import type { ObjectIndex } from "./object-index.ts"
 
 /** A time of day cannot express a later deadline. */

@@ -1,5 +1,5 @@
 import { Fragment, useMemo, type CSSProperties } from "react"
-import type { GraphEdge, GraphObject, Role } from "../../../bridge/protocol/diagram.ts"
+import type { GraphEdge, GraphObject, Role } from "../../../protocol/diagram.ts"
 import type { Text } from "../../../messages/say.ts"
 import { useText } from "../../text.ts"
 import { passingText } from "../../traffic/passing.ts"

@@ -1,5 +1,5 @@
 import type { CSSProperties } from "react"
-import type { Role } from "../../../bridge/protocol/diagram.ts"
+import type { Role } from "../../../protocol/diagram.ts"
 import { useText } from "../../text.ts"
 import { PacketLayer } from "../packets/packet-layer.tsx"
 import { useAppearances, type Appearance } from "../surface/appearance.ts"

@@ -1,5 +1,5 @@
 import { memo } from "react"
-import type { HostView, ProcessView } from "../../../bridge/protocol/protocol.ts"
+import type { HostView, ProcessView } from "../../../protocol/protocol.ts"
 import { useSettings } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
 import { statusMessage } from "../../widgets/shape.tsx"

@@ -1,5 +1,5 @@
 import { Heart, HeartCrack } from "lucide-react"
-import type { NodeView } from "../../../bridge/protocol/protocol.ts"
+import type { NodeView } from "../../../protocol/protocol.ts"
 import { useText } from "../../text.ts"
 import { ageText } from "../../time.ts"
 import { ringFraction } from "../overview/rings.ts"

@@ -13,7 +13,7 @@ import {
   type LucideIcon,
 } from "lucide-react"
 import type { ReactNode } from "react"
-import type { HostView, ProcessView } from "../../../bridge/protocol/protocol.ts"
+import type { HostView, ProcessView } from "../../../protocol/protocol.ts"
 import type { Message } from "../../../messages/say.ts"
 import { useText } from "../../text.ts"
 import { MachineState } from "../machine-state.tsx"

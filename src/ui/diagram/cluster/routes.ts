@@ -1,4 +1,4 @@
-import type { GraphEdge, ObjectGraph } from "../../../bridge/protocol/diagram.ts"
+import type { GraphEdge, ObjectGraph } from "../../../protocol/diagram.ts"
 import { centre, meets, type Point, type Rect } from "../rect.ts"
 import type { Appearance } from "../surface/appearance.ts"
 import type { Boxes } from "../surface/measure.ts"

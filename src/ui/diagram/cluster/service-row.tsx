@@ -1,4 +1,4 @@
-import type { HostView } from "../../../bridge/protocol/protocol.ts"
+import type { HostView } from "../../../protocol/protocol.ts"
 import { useText } from "../../text.ts"
 import { passingText } from "../../traffic/passing.ts"
 import type { Appearance } from "../surface/appearance.ts"

@@ -1,6 +1,6 @@
 import { EtcdSummary } from "./etcd-summary.tsx"
-import type { ControlPlaneView as Facts } from "../../../bridge/protocol/diagram.ts"
-import type { HostView, ProcessView } from "../../../bridge/protocol/protocol.ts"
+import type { ControlPlaneView as Facts } from "../../../protocol/diagram.ts"
+import type { HostView, ProcessView } from "../../../protocol/protocol.ts"
 import { useText } from "../../text.ts"
 import {
   CloudCard,

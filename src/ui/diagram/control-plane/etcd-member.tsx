@@ -1,5 +1,5 @@
-import type { RaftMemberView } from "../../../bridge/protocol/diagram.ts"
-import type { HostView, ProcessView } from "../../../bridge/protocol/protocol.ts"
+import type { RaftMemberView } from "../../../protocol/diagram.ts"
+import type { HostView, ProcessView } from "../../../protocol/protocol.ts"
 import { useText } from "../../text.ts"
 import { ComponentCard } from "../cluster/machine-parts.tsx"
 import { Detail } from "../surface/card.tsx"

@@ -1,4 +1,4 @@
-import type { ControlPlaneView, EtcdView } from "../../../bridge/protocol/diagram.ts"
+import type { ControlPlaneView, EtcdView } from "../../../protocol/diagram.ts"
 import { useText } from "../../text.ts"
 import { Status } from "../surface/card.tsx"
 

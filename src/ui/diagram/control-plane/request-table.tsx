@@ -1,5 +1,5 @@
 import { useState } from "react"
-import type { Look, RequestView } from "../../../bridge/protocol/diagram.ts"
+import type { Look, RequestView } from "../../../protocol/diagram.ts"
 import { lineText } from "../../../messages/say.ts"
 import { useText } from "../../text.ts"
 import { elapsedText } from "../../time.ts"

@@ -1,5 +1,5 @@
-import type { RaftMemberView } from "../../../bridge/protocol/diagram.ts"
-import type { HostView } from "../../../bridge/protocol/protocol.ts"
+import type { RaftMemberView } from "../../../protocol/diagram.ts"
+import type { HostView } from "../../../protocol/protocol.ts"
 import { processCondition } from "../process-status.ts"
 import { centre, type Point, type Rect } from "../rect.ts"
 import type { Boxes } from "../surface/measure.ts"

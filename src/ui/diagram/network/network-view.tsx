@@ -1,4 +1,4 @@
-import type { DropView, Isolation, NetworkFacts, Peer, Reach } from "../../../bridge/protocol/network.ts"
+import type { DropView, Isolation, NetworkFacts, Peer, Reach } from "../../../protocol/network.ts"
 import { useWorld } from "../../engine/world.ts"
 import { choose } from "../../state/settings.ts"
 import { useText } from "../../text.ts"

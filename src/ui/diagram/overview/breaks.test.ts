@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { micros, seconds } from "../../../base/time.ts"
-import type { FlowView, SpanView } from "../../../bridge/protocol/traffic.ts"
+import type { FlowView, SpanView } from "../../../protocol/traffic.ts"
 import { noFlows } from "../../engine/flows.ts"
 import { breaksOf, clusterDns, isDeserted } from "./breaks.ts"
 

@@ -1,5 +1,5 @@
 import type { Micros } from "../../../base/time.ts"
-import type { HostView, PodView, ResourceView } from "../../../bridge/protocol/protocol.ts"
+import type { HostView, PodView, ResourceView } from "../../../protocol/protocol.ts"
 import type { Flows } from "../../engine/flows.ts"
 import { addressesOf } from "../../traffic/figures.ts"
 import { countBehind } from "../door-words.ts"

@@ -1,4 +1,4 @@
-import type { HostView } from "../../../bridge/protocol/protocol.ts"
+import type { HostView } from "../../../protocol/protocol.ts"
 import { agents } from "../process-status.ts"
 import { rowsFor, type Grid } from "./grid.ts"
 import type { Rect } from "../rect.ts"

@@ -1,7 +1,7 @@
 import { HeartPulse } from "lucide-react"
 import { memo } from "react"
 import type { NodeProps } from "reactflow"
-import type { HostView, NodeView, ProcessView } from "../../../bridge/protocol/protocol.ts"
+import type { HostView, NodeView, ProcessView } from "../../../protocol/protocol.ts"
 import { useWorld } from "../../engine/world.ts"
 import { useText } from "../../text.ts"
 import { ageText } from "../../time.ts"

@@ -1,7 +1,7 @@
 import { Cloud, Laptop, Package, Split, Users, type LucideIcon } from "lucide-react"
 import { memo } from "react"
 import type { NodeProps } from "reactflow"
-import type { HostView } from "../../../bridge/protocol/protocol.ts"
+import type { HostView } from "../../../protocol/protocol.ts"
 import { useWorld } from "../../engine/world.ts"
 import type { Message } from "../../../messages/say.ts"
 import { useText } from "../../text.ts"

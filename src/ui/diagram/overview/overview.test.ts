@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { micros, seconds } from "../../../base/time.ts"
-import type { Hop, HostView } from "../../../bridge/protocol/protocol.ts"
+import type { Hop, HostView } from "../../../protocol/protocol.ts"
 import { cellOf, slotAt } from "./grid.ts"
 import { Lanes, openPointOn, packetPart, pointOn } from "../packets/lanes.ts"
 import { layOut as layOutWith, type Holdings, type Layout } from "./layout.ts"

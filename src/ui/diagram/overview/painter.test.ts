@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest"
 import { micros, seconds } from "../../../base/time.ts"
-import type { Hop, NodeView } from "../../../bridge/protocol/protocol.ts"
+import type { Hop, NodeView } from "../../../protocol/protocol.ts"
 import { traffic } from "../../engine/connection.ts"
 import { world } from "../../engine/world.ts"
 import { Lanes } from "../packets/lanes.ts"

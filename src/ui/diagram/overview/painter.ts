@@ -1,4 +1,4 @@
-import type { NodeView } from "../../../bridge/protocol/protocol.ts"
+import type { NodeView } from "../../../protocol/protocol.ts"
 import { clock, traffic } from "../../engine/connection.ts"
 import { world } from "../../engine/world.ts"
 import { traceSpeedMin } from "../../timeline/speed.ts"

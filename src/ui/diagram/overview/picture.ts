@@ -1,4 +1,4 @@
-import type { Hop } from "../../../bridge/protocol/protocol.ts"
+import type { Hop } from "../../../protocol/protocol.ts"
 import { createContext, use } from "react"
 import type { Layout } from "./layout.ts"
 import type { Places } from "./places.ts"

@@ -1,6 +1,6 @@
 import { memo, use } from "react"
 import { useShallow } from "zustand/react/shallow"
-import type { PodView } from "../../../bridge/protocol/protocol.ts"
+import type { PodView } from "../../../protocol/protocol.ts"
 import { useWorld } from "../../engine/world.ts"
 import type { Text } from "../../../messages/say.ts"
 import { useText } from "../../text.ts"

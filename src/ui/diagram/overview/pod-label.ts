@@ -1,4 +1,4 @@
-import type { PodView } from "../../../bridge/protocol/protocol.ts"
+import type { PodView } from "../../../protocol/protocol.ts"
 
 /** As much of a Pod's name as fits. Of an owned one the end, from a dash on, which is what tells it from its siblings; of another the beginning. */
 export function podLabel({ name, owner }: Pick<PodView, "name" | "owner">, letters: number): string {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { micros, seconds } from "../../../base/time.ts"
-import type { HostView, Look, NodeView, PodView } from "../../../bridge/protocol/protocol.ts"
+import type { HostView, Look, NodeView, PodView } from "../../../protocol/protocol.ts"
 import { layOut, pendingRoom } from "./layout.ts"
 import type { Palette } from "../packets/palette.ts"
 import { Places } from "./places.ts"

@@ -1,4 +1,4 @@
-import type { Look, NodeView, PodView } from "../../../bridge/protocol/protocol.ts"
+import type { Look, NodeView, PodView } from "../../../protocol/protocol.ts"
 import { cellOf, signIn, type Grid } from "./grid.ts"
 import type { Layout } from "./layout.ts"
 import type { Palette } from "../packets/palette.ts"

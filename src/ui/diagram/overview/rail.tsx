@@ -1,7 +1,7 @@
 import { CalendarClock, Cloud, Cpu, Database, RefreshCw, Server, type LucideIcon } from "lucide-react"
 import { memo } from "react"
 import type { NodeProps } from "reactflow"
-import type { ProcessView } from "../../../bridge/protocol/protocol.ts"
+import type { ProcessView } from "../../../protocol/protocol.ts"
 import { useWorld } from "../../engine/world.ts"
 import { useText } from "../../text.ts"
 import { StatusShape, type Status } from "../../widgets/shape.tsx"

@@ -1,4 +1,4 @@
-import type { NodeView } from "../../../bridge/protocol/protocol.ts"
+import type { NodeView } from "../../../protocol/protocol.ts"
 import type { Rect } from "../rect.ts"
 import type { Palette } from "../packets/palette.ts"
 

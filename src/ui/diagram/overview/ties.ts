@@ -1,4 +1,4 @@
-import type { PodView, ResourceView } from "../../../bridge/protocol/protocol.ts"
+import type { PodView, ResourceView } from "../../../protocol/protocol.ts"
 import type { World } from "../../engine/world.ts"
 import { clusterDns } from "./breaks.ts"
 import { flowTo } from "../../traffic/doors.ts"

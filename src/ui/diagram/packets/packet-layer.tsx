@@ -1,5 +1,5 @@
 import { use, useEffect, useRef } from "react"
-import type { Hop } from "../../../bridge/protocol/protocol.ts"
+import type { Hop } from "../../../protocol/protocol.ts"
 import { clock, onFrame, traffic } from "../../engine/connection.ts"
 import { world } from "../../engine/world.ts"
 import { onColours } from "../../state/theme.ts"

@@ -1,5 +1,5 @@
 import type { Break } from "../overview/breaks.ts"
-import type { Hop } from "../../../bridge/protocol/protocol.ts"
+import type { Hop } from "../../../protocol/protocol.ts"
 import { traceMillis, type Traffic } from "../../engine/traffic.ts"
 import { laneOf, openPointOn, packetPart, pointOn, type Lane, type Lanes } from "./lanes.ts"
 import type { Palette } from "./palette.ts"

@@ -1,5 +1,5 @@
 import { Container } from "lucide-react"
-import type { ContainerDetail } from "../../../bridge/protocol/diagram.ts"
+import type { ContainerDetail } from "../../../protocol/diagram.ts"
 import { useText } from "../../text.ts"
 import { Card, Detail, Problem, Status } from "../surface/card.tsx"
 import { factText, sentences } from "../surface/scene.ts"

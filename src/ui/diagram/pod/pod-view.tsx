@@ -1,6 +1,6 @@
 import { Box, FileKey, HardDrive, Network } from "lucide-react"
 import type { CSSProperties } from "react"
-import type { PodDetail, VolumeDetail } from "../../../bridge/protocol/diagram.ts"
+import type { PodDetail, VolumeDetail } from "../../../protocol/diagram.ts"
 import { settings } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
 import { useAppearances } from "../surface/appearance.ts"

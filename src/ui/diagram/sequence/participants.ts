@@ -1,4 +1,4 @@
-import type { SequenceMessage } from "../../../bridge/protocol/diagram.ts"
+import type { SequenceMessage } from "../../../protocol/diagram.ts"
 import type { Text } from "../../../messages/say.ts"
 import { componentName } from "../cluster/machine-parts.tsx"
 

@@ -1,5 +1,5 @@
 import { useState } from "react"
-import type { SequenceMessage } from "../../../bridge/protocol/diagram.ts"
+import type { SequenceMessage } from "../../../protocol/diagram.ts"
 import { lineText } from "../../../messages/say.ts"
 import { useText } from "../../text.ts"
 import { elapsedText } from "../../time.ts"

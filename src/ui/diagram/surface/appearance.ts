@@ -1,5 +1,5 @@
 import { useMemo } from "react"
-import type { GraphObject, ObjectGraph } from "../../../bridge/protocol/diagram.ts"
+import type { GraphObject, ObjectGraph } from "../../../protocol/diagram.ts"
 import type { Text } from "../../../messages/say.ts"
 import { useText } from "../../text.ts"
 import { factText, sentences } from "./scene.ts"

@@ -1,6 +1,6 @@
 import { Ellipsis, TriangleAlert } from "lucide-react"
 import { use, type CSSProperties, type MouseEvent, type ReactNode } from "react"
-import type { Look } from "../../../bridge/protocol/diagram.ts"
+import type { Look } from "../../../protocol/diagram.ts"
 import { choose, useSettings } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
 import { lookSign } from "../../widgets/look.tsx"

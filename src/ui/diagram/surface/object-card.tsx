@@ -1,6 +1,6 @@
 import { Box } from "lucide-react"
 import { memo, type ReactNode } from "react"
-import type { GraphObject, Revision } from "../../../bridge/protocol/diagram.ts"
+import type { GraphObject, Revision } from "../../../protocol/diagram.ts"
 import { useSettings } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
 import { useFocus } from "../focus.ts"

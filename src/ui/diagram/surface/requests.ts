@@ -1,5 +1,5 @@
 import { use, useMemo } from "react"
-import type { GraphEdge, ObjectGraph } from "../../../bridge/protocol/diagram.ts"
+import type { GraphEdge, ObjectGraph } from "../../../protocol/diagram.ts"
 import { world } from "../../engine/world.ts"
 import { passingOf, secondOf, type Passing } from "../../traffic/doors.ts"
 import { addressesOf } from "../../traffic/figures.ts"

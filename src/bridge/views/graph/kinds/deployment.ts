@@ -1,6 +1,6 @@
 import type { IDeployment } from "kubernetes-models/apps/v1"
 import type { Served } from "../../../../api/meta.ts"
-import type { Fact } from "../../../protocol/diagram.ts"
+import type { Fact } from "../../../../protocol/diagram.ts"
 import type { GraphKind } from "../contract.ts"
 import { conditionMessage, readyReplicas } from "../replicas.ts"
 import { revisionOf } from "./replica-set.ts"

@@ -3,7 +3,7 @@ import type { Served } from "../../../../api/meta.ts"
 import { selectedNodeAnnotation, zoneLabel } from "../../../../api/rules/csi.ts"
 import { waitsForConsumer } from "../../../../api/rules/volume-matching.ts"
 import { attachmentsOf } from "../attachments.ts"
-import type { Fact } from "../../../protocol/diagram.ts"
+import type { Fact } from "../../../../protocol/diagram.ts"
 import type { GraphKind } from "../contract.ts"
 import type { ObjectIndex } from "../object-index.ts"
 

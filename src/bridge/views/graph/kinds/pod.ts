@@ -2,7 +2,7 @@ import { isSidecar, type Container, type ContainerStatus, type Pod } from "../..
 import { podRequests } from "../../../../api/rules/pod-requests.ts"
 import type { JsonObject } from "../../../../base/json.ts"
 import { formatQuantity, milliQuantity, quantityOf } from "../../../../base/quantity.ts"
-import type { Fact } from "../../../protocol/diagram.ts"
+import type { Fact } from "../../../../protocol/diagram.ts"
 import { nodeStatus } from "../../node-view.ts"
 import { viewPod } from "../../pod-view.ts"
 import { attachProblem } from "../attachments.ts"

@@ -2,7 +2,7 @@ import type { IService } from "kubernetes-models/v1"
 import type { Pod } from "../../../../api/kinds/core/pod/types.ts"
 import type { Served } from "../../../../api/meta.ts"
 import { fromMap, matches, selectorText, type LabelSelector } from "../../../../api/selectors.ts"
-import type { Fact } from "../../../protocol/diagram.ts"
+import type { Fact } from "../../../../protocol/diagram.ts"
 import type { GraphKind } from "../contract.ts"
 import { podKey } from "../object-index.ts"
 

@@ -1,0 +1,123 @@
+import type { Candidate } from "../../client/candidate.ts"
+import { etcdAddressOf, standingInStore } from "../../cluster/observe.ts"
+import { hasConsole } from "../../cluster/hosts.ts"
+import { isJoining } from "../../cluster/kubeadm-setup.ts"
+import { containedOn, keptOn } from "../../cluster/processes.ts"
+import { runtimes, runtimeUnits } from "../../config/runtimes.ts"
+import { kubeletRuntime } from "../../containers/runtime/records.ts"
+import { isCut } from "../../net/rules.ts"
+import type { FabricState } from "../../net/places.ts"
+import type { Host } from "../../sim/host.ts"
+import { isInstalled } from "../../sim/init.ts"
+import type { Kernel } from "../../sim/kernel.ts"
+import type { HostId } from "../../sim/types.ts"
+import type { HostView, ProcessView } from "../../protocol/protocol.ts"
+import { viewCloudVolumes } from "./cloud-volume-view.ts"
+import { viewLoadBalancers } from "./load-balancer-view.ts"
+import { errorOf } from "../../cluster/process-errors.ts"
+
+/** The machines that a kernel runs, as they are: what an owner would see who stands beside them. */
+export function viewHosts(kernel: Kernel): HostView[] {
+  return kernel.hosts.filter(({ id, removed }) => kernel.owns(id) && !removed).map((host) => viewHost(kernel, host))
+}
+
+/** One machine, as it really is. */
+export function viewHost(kernel: Kernel, host: Host): HostView {
+  const { name, facts } = host.spec
+  const text = (key: string): string => (typeof facts[key] === "string" ? facts[key] : "")
+  return {
+    name,
+    role: text("role") as HostView["role"],
+    zone: text("zone"),
+    address: text("address"),
+    condition: host.condition,
+    cut: isCutOff(kernel, host.id),
+    ...(host.spec.image ? { hasImage: true as const } : {}),
+    ...(isJoining(host) ? { joining: true as const } : {}),
+    ...(hasConsole(host.spec) ? { console: true as const } : {}),
+    ...(text("role") === "cloud" ? { loadBalancers: viewLoadBalancers(host), volumes: viewCloudVolumes(host) } : {}),
+    processes: [
+      ...keptOn(host.spec)
+        .filter((process) => isShown(host, process))
+        .map((process) => viewProcess(host, process)),
+      ...containedIn(host),
+    ],
+  }
+}
+
+/** A container runtime that is stopped and that the kubelet does not use is no fault, and is left out. */
+function isShown(host: Host, name: string): boolean {
+  if (!runtimeUnits.includes(name)) return true
+  const runtime = kubeletRuntime({ read: (key) => host.disk.view.get(key) })
+  const isUsed = runtimes[runtime].units.includes(name) || (runtime === "docker" && name === "containerd")
+  return isInstalled(host, name) && (isUsed || !host.stopped.includes(name))
+}
+
+/** Those of the cluster's own parts that run there in containers just now. */
+const containedIn = (host: Host): readonly ProcessView[] =>
+  containedOn(host.spec).flatMap((name) =>
+    host.actors.some((actor) => actor?.name === name && actor.condition !== "ended")
+      ? [{ ...viewProcess(host, name), contained: true }]
+      : [],
+  )
+
+function viewProcess(host: Host, name: string): ProcessView {
+  const view = viewStanding(host, name)
+  const kept = view.condition === "stopped" ? host.spec.kept?.find((each) => each.name === name) : undefined
+  if (kept && host.disk.view.get(kept.away) === undefined) return { ...view, missingManifest: kept.file }
+  const error = host.condition === "up" && view.condition !== "stopped" ? errorOf(host, name) : undefined
+  return error === undefined ? view : { ...view, error }
+}
+
+function viewStanding(host: Host, name: string): ProcessView {
+  const actor = host.actors.find((each) => each?.name === name && each.condition !== "ended" && each.slot !== 0)
+  const condition =
+    actor && actor.condition !== "ended"
+      ? actor.condition
+      : isStopped(host, name)
+        ? "stopped"
+        : isToCome(host, name)
+          ? "starting"
+          : "ended"
+  const { leads, config, election } = (actor?.state ?? {}) as Partial<Candidate>
+  const standing = actor?.program === "etcd" ? standingInStore(actor.state) : undefined
+  // One that is frozen still believes so; its Lease runs out all the same.
+  const works = condition === "running" && host.condition === "up"
+  const etcdAddress = actor?.program === "kube-apiserver" ? etcdAddressOf(actor.state) : undefined
+  if (etcdAddress !== undefined && !host.spec.kept?.some((each) => each.name === "etcd"))
+    return { name, condition, etcdAddress }
+  if (standing !== undefined)
+    return {
+      name,
+      condition,
+      leads: standing === "leads" && works,
+      ...(standing === "leaderless" && works && { leaderless: true as const }),
+    }
+  return typeof leads === "boolean" && config?.leaderElect !== false && election?.settings.enabled !== false
+    ? { name, condition, leads: leads && works, lease: `leases/kube-system/${name}` }
+    : { name, condition }
+}
+
+/** A machine that is new has not got to it yet. */
+const isToCome = ({ spec, actors }: Host, name: string): boolean =>
+  spec.units.some((unit) => unit.name === name) && !actors.some((actor) => actor?.name === name)
+
+/** Init was told to leave it stopped, or the file on which it depends was moved away. */
+function isStopped({ spec, stopped, disk }: Host, name: string): boolean {
+  const kept = spec.kept?.find((each) => each.name === name)
+  return kept ? disk.view.get(kept.file) === undefined : stopped.includes(name)
+}
+
+/** Whether a partition separates a host from all others, or from most of the control plane machines that are still connected. */
+function isCutOff(kernel: Kernel, host: HostId): boolean {
+  const fabric = kernel.fabric as FabricState
+  if (fabric.rules.length === 0) return false
+  const areApart = (a: HostId, b: HostId): boolean => isCut(fabric, a, b) || isCut(fabric, b, a)
+  const isIsolated = (one: HostId): boolean =>
+    kernel.hosts.every(({ id, removed }) => id === one || removed || areApart(one, id))
+  if (isIsolated(host)) return true
+  // The control plane's machines come first.
+  const planeCount = kernel.hosts.findIndex(({ spec }) => spec.facts["role"] !== "control-plane")
+  const planes = kernel.hosts.slice(0, planeCount).filter(({ id }) => id !== host && !isIsolated(id))
+  return planes.filter(({ id }) => areApart(host, id)).length > planes.length / 2
+}

@@ -1,0 +1,200 @@
+import { requestInfo } from "../../api/path.ts"
+import { isObject, type Json } from "../../base/json.ts"
+import type { Micros } from "../../base/time.ts"
+import { isDatagram, type Datagram } from "../../net/datagram.ts"
+import { isPacket, type Frame as NetFrame, type Packet } from "../../net/sockets.ts"
+import type { HttpRequest } from "../../net/http.ts"
+import { isExchange, type Exchange, type Passed } from "../../net/exchange.ts"
+import type { Kernel } from "../../sim/kernel.ts"
+import { hostOf, slotOf, type ActorId, type Body, type Event } from "../../sim/types.ts"
+import type { Hop } from "../../protocol/protocol.ts"
+import { labelOf } from "./message-label.ts"
+
+/** The most hops that are told of one frame: more can't be drawn. */
+const hopsMax = 300
+/** Of them requests of users and their answers: at any rate the others are told, too. Failures count apart, and are told before. */
+const exchangesMax = 120
+const failuresMax = 60
+const lostMicros = 1_000
+
+/** Whether it is a message between processes. */
+export const isMessage = (event: Event): event is Event & { readonly body: Packet | Datagram } =>
+  event.from !== 0 && (isPacket(event.body) || isDatagram(event.body))
+
+/** An answer to a request over the network, or that it failed. */
+interface Answer extends Body {
+  readonly passed: Passed
+  readonly result?: { readonly status?: number }
+  readonly error?: { readonly code: string }
+}
+
+const isAnswer = (body: Body): body is Answer => "passed" in body
+
+/** Listens to a kernel's messages between processes, for the picture. What it misses is only not drawn. */
+export class Tap {
+  readonly #kernel: Kernel
+  #hops: Hop[] = []
+  #losses = 0
+  #exchanges = 0
+  #failures = 0
+
+  constructor(kernel: Kernel) {
+    this.#kernel = kernel
+  }
+
+  sent(event: Event, now: Micros): void {
+    if (!isMessage(event)) return this.#exchanged(event, now)
+    const { at, from, seq, to, body, followed } = event
+    this.#add(body.source, to, body, { id: from * 2 ** 32 + seq, sentAt: now, arrivesAt: at, followed, lost: false })
+  }
+
+  /** A message that gets half the way: drawn as long as a hop usually takes. */
+  lost(from: ActorId, to: ActorId, body: Body, now: Micros): void {
+    if (isExchange(body))
+      this.#addExchange(hostOf(from), hostOf(to), body, {
+        id: -++this.#losses,
+        sentAt: now,
+        arrivesAt: (now + lostMicros) as Micros,
+        followed: false,
+        lost: true,
+      })
+    else if (isPacket(body) || isDatagram(body))
+      this.#add(from, to, body, {
+        id: -++this.#losses,
+        sentAt: now,
+        arrivesAt: (now + lostMicros) as Micros,
+        followed: false,
+        lost: true,
+      })
+  }
+
+  #add(
+    from: ActorId,
+    to: ActorId,
+    body: Packet | Datagram,
+    rest: Pick<Hop, "id" | "sentAt" | "arrivesAt" | "followed" | "lost">,
+  ): void {
+    if (this.#hops.length - this.#exchanges - this.#failures >= hopsMax) return
+    const packet = isPacket(body)
+    this.#hops.push({
+      ...rest,
+      from: this.#hostName(hostOf(from)),
+      to: this.#hostName(hostOf(to)),
+      fromProcess: this.#processName(from),
+      toProcess: this.#processName(to),
+      kind: packet ? kindOf(body.frame) : "datagram",
+      label: packet ? labelOf(body.frame) : "",
+      ...(packet && isHeartbeat(body.frame) ? { heartbeat: true as const } : {}),
+    })
+  }
+
+  /** Requests over the network, from host to host, and what comes back. */
+  #exchanged({ at, from, seq, to, body, followed }: Event, now: Micros): void {
+    if (from === 0 || !(isExchange(body) || isAnswer(body))) return
+    this.#addExchange(from, hostOf(to), body, {
+      id: from * 2 ** 32 + seq,
+      sentAt: now,
+      arrivesAt: at,
+      followed,
+      lost: false,
+    })
+  }
+
+  #addExchange(
+    from: number,
+    to: number,
+    body: Exchange | Answer,
+    rest: Pick<Hop, "id" | "sentAt" | "arrivesAt" | "followed" | "lost">,
+  ): void {
+    const failure = rest.lost || "error" in body
+    if (failure ? this.#failures >= failuresMax : this.#exchanges >= exchangesMax) return
+    if (failure) this.#failures++
+    else this.#exchanges++
+    const { path } = body as { readonly path?: string }
+    const label = isExchange(body) ? `GET ${path ?? ""}` : (body.error?.code ?? String(body.result?.status ?? ""))
+    this.#hops.push({
+      ...rest,
+      from: this.#hostName(from),
+      to: this.#hostName(to),
+      fromProcess: "",
+      toProcess: "",
+      kind: isExchange(body) ? "visit" : failure ? "failure" : "answer",
+      label,
+    })
+  }
+
+  /** Who says what sort of thing to whom, whichever machine they are on. */
+  laneOf({ to, body }: Event & { readonly body: Packet | Datagram }): string {
+    return `${this.#processName(body.source)} ${this.#processName(to)} ${isPacket(body) ? sortOf(body.frame) : "datagram"}`
+  }
+
+  /** A process as "host/process". */
+  endOf(actor: ActorId): string {
+    return `${this.#hostName(hostOf(actor))}/${this.#processName(actor)}`
+  }
+
+  /** The hops since the last call. */
+  take(): readonly Hop[] {
+    const taken = this.#hops
+    this.#hops = []
+    this.#exchanges = this.#failures = 0
+    return taken
+  }
+
+  #hostName(host: number): string {
+    return this.#kernel.hosts[host - 1]?.spec.name ?? ""
+  }
+
+  #processName(actor: ActorId): string {
+    const host = this.#kernel.hosts[hostOf(actor) - 1]
+    // Of a host that runs in another shard only the units are known: they were started in their order. What others keep running there
+    // has no number of its own; of that, only the API server is spoken to from other hosts.
+    const kept = host?.spec.kept?.find(({ name }) => name === "kube-apiserver")
+    return slotOf(actor) === 0
+      ? ""
+      : (host?.actors[slotOf(actor)]?.name ?? host?.spec.units[slotOf(actor) - 1]?.name ?? kept?.name ?? "")
+  }
+}
+
+function kindOf(frame: NetFrame): string {
+  switch (frame.type) {
+    case "request":
+    case "response":
+      return frame.type
+    case "chunk":
+      return "watch"
+    case "ping":
+    case "pong":
+      return "ping"
+    default:
+      return "connection"
+  }
+}
+
+/** What sort of thing a frame says: of a request also what is to be done to which resource. */
+function sortOf(frame: NetFrame): string {
+  if (frame.type !== "request") return kindOf(frame)
+  const { method, path } = frame.payload as Partial<HttpRequest>
+  if (method === undefined || path === undefined) return labelOf(frame)
+  const { verb, resource, subresource, path: all } = requestInfo(method, path)
+  return resource === "" ? `${verb} ${all}` : `${verb} ${resource}/${subresource}`
+}
+
+/** A Lease on its way, to be written or as it was written; or the word of etcd's leader that it leads, and what is said to that. */
+function isHeartbeat(frame: NetFrame): boolean {
+  if (frame.type !== "request" && frame.type !== "response") return false
+  const { type, entries, matches } = frame.payload as {
+    readonly type?: string
+    readonly entries?: readonly unknown[]
+    readonly matches?: boolean
+  }
+  if (type === "peer/append" ? entries?.length === 0 : matches !== undefined) return true
+  const { method, path, body } = frame.payload as {
+    readonly method?: string
+    readonly path?: string
+    readonly body?: Json
+  }
+  return frame.type === "request"
+    ? method === "PUT" && path !== undefined && path.includes("/leases/")
+    : isObject(body) && body["kind"] === "Lease"
+}

@@ -1,0 +1,125 @@
+import { expect, it } from "vitest"
+import { seconds, type Micros } from "../../base/time.ts"
+import { Kernel } from "../../sim/kernel.ts"
+import { actorId, type Body, type HostId } from "../../sim/types.ts"
+import { connect, start, trafficSetup } from "../../testing/traffic-net.ts"
+import { inputOf } from "../worker/actions.ts"
+import { LocalShard } from "../shards/shard.ts"
+import type { SpanView, TrafficView } from "../../protocol/traffic.ts"
+
+/** A shard whose machine of users sends to a Service of two Pods. */
+class Net {
+  shard = new LocalShard(new Kernel(trafficSetup))
+  #number = 0
+
+  constructor() {
+    this.run(1)
+    for (const index of [1, 2, 3])
+      this.give(index, 1, {
+        type: "do",
+        do: (context: never) => connect(context, index, ["10.244.1.2", "10.244.2.2"]),
+      } as Body)
+    this.run(1)
+  }
+
+  give(host: number, slot: number, body: Body): void {
+    const { kernel } = this.shard
+    kernel.input((kernel.now + 1) as Micros, ++this.#number, actorId(host as HostId, slot), body)
+  }
+
+  run(span: number): void {
+    const { kernel } = this.shard
+    const until = (kernel.now + seconds(span)) as Micros
+    kernel.run(until, Infinity)
+  }
+
+  look(): TrafficView | undefined {
+    return this.shard.look([]).traffic
+  }
+
+  /** Everything that there is to tell. */
+  all(): readonly SpanView[] {
+    const spans: SpanView[] = []
+    for (let view = this.look(); view; view = this.look()) spans.push(...view.flows.flatMap((flow) => flow.spans))
+    return spans
+  }
+}
+
+const sentOf = (spans: readonly SpanView[]): number => spans.reduce((sum, { sent }) => sum + sent, 0)
+
+it("tells once that there is no traffic, then what changed alone, a bounded piece at a time", () => {
+  const net = new Net()
+  expect(net.look()).toEqual({ ids: [], flows: [] })
+  expect(net.look()).toBeUndefined()
+  net.give(3, 2, start() as Body)
+  net.run(2)
+  const first = net.look()
+  expect(first).toMatchObject({ ids: ["f"], flows: [{ id: "f", target: "10.96.0.7:80", whole: true, failed: 0 }] })
+  expect(net.look()).toBeUndefined()
+  net.run(60)
+  const next = net.look()
+  expect(next?.flows[0]?.whole).toBe(false)
+  expect(next?.flows[0]?.spans.length).toBe(300)
+  expect((next?.flows[0]?.spans[0]?.at ?? 0) > (first?.flows[0]?.spans.at(-1)?.at ?? 0)).toBe(true)
+  const rest = net.all()
+  const told = [...(first?.flows[0]?.spans ?? []), ...(next?.flows[0]?.spans ?? []), ...rest].map(({ at }) => at)
+  expect(new Set(told).size).toBe(told.length)
+  expect(sentOf([...(first?.flows[0]?.spans ?? []), ...(next?.flows[0]?.spans ?? []), ...rest])).toBeGreaterThan(610)
+})
+
+it("tells all of it anew in a world that takes the place of another, and what is told of failing requests leads through the machines", () => {
+  const net = new Net()
+  net.give(3, 2, start() as Body)
+  net.run(5)
+  net.all()
+  net.shard.keep(1)
+  net.give(2, 0, { type: "host/crash" })
+  net.run(10)
+  const view = net.look()
+  const failing = view?.flows[0]?.paths.find(({ outcome }) => outcome === "timeout")
+  expect(failing).toMatchObject({ endpoint: "10.244.2.2:80", micros: 2_000_000 })
+  expect(failing?.steps[0]).toMatchObject({ host: "users", to: "10.244.2.2:80" })
+  expect(failing?.steps[0]?.chains).toContain("KUBE-SVC-WEB")
+  net.shard = net.shard.fork(1)
+  const again = net.look()
+  expect(again?.flows[0]).toMatchObject({ whole: true, failed: 0 })
+})
+
+it("shows requests on their way, few of many, and those that fail besides", () => {
+  const net = new Net()
+  net.give(3, 2, start({ rate: 2_000 }) as Body)
+  net.run(1)
+  const hops = net.shard.look([]).hops
+  expect(hops.length).toBe(120)
+  expect(hops.find(({ kind }) => kind === "visit")).toMatchObject({
+    from: "users",
+    to: expect.stringMatching(/^node-/),
+    label: "GET /",
+  })
+  expect(hops.find(({ kind }) => kind === "answer")).toMatchObject({ to: "users", label: "200" })
+  net.give(2, 0, { type: "process/kill", process: "pod-2" } as Body)
+  net.run(0.2)
+  expect(net.shard.look([]).hops.filter(({ kind }) => kind === "failure")[0]).toMatchObject({
+    from: "node-2",
+    to: "users",
+    label: "refused",
+  })
+})
+
+it("puts seconds of it side by side", () => {
+  const net = new Net()
+  net.give(3, 2, start({ rate: 20 }) as Body)
+  net.run(10)
+  const [course] = net.shard.courses()
+  expect(course).toMatchObject({ id: "f", failed: 0 })
+  expect(course?.ok.slice(1, -1).every((rate) => rate >= 19 && rate <= 21)).toBe(true)
+})
+
+it("is started by the page where there is a machine of users, and refused with a reason", () => {
+  const hosts = trafficSetup.hosts.map((spec) => ({ spec, removed: false }))
+  expect(inputOf(start(), hosts)).toEqual({ to: actorId(3 as HostId, 2), body: start() })
+  expect(inputOf(start(), hosts, [{ body: start() as Body }])).toEqual({
+    refused: { say: "flow/taken", about: { id: "f" } },
+  })
+  expect(inputOf(start(), [])).toMatchObject({ refused: { say: "users/none" } })
+})

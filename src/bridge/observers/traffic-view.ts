@@ -1,0 +1,138 @@
+import type { Micros } from "../../base/time.ts"
+import { textAt } from "../../base/json-path.ts"
+import type { HostId } from "../../sim/types.ts"
+import type { Kernel } from "../../sim/kernel.ts"
+import { bucketsOf } from "../../traffic/buckets.ts"
+import type { FlowState, TrafficState } from "../../traffic/memory.ts"
+import type { Trace } from "../../traffic/traces.ts"
+import type { FlowCourse, FlowView, PathView, TrafficView } from "../../protocol/traffic.ts"
+
+/** Spans that are told of one frame; the rest comes with the next. */
+const spansMax = 300
+const paths = 5
+/** A branch's course is told by so many spans at most. */
+const courseMax = 1_000
+
+interface Told {
+  /** The beginning of the last span that was told. */
+  until: number
+  startedAt: number
+  head: string
+}
+
+/** Tells what changed of the traffic that a kernel's machine of users sends. */
+export class TrafficWatch {
+  readonly #kernel: Kernel
+  readonly #told = new Map<string, Told>()
+  #ids: string | undefined
+
+  constructor(kernel: Kernel) {
+    this.#kernel = kernel
+  }
+
+  /** Undefined where nothing did, or where the machine of users runs elsewhere. */
+  take(): TrafficView | undefined {
+    const client = clientOf(this.#kernel)
+    if (!client) return undefined
+    const { flows: states } = client
+    let left = spansMax
+    const flows: FlowView[] = []
+    for (const [id, flow] of Object.entries(states)) {
+      const view = this.#viewOf(id, flow, left)
+      left -= view?.spans.length ?? 0
+      if (view) flows.push(view)
+    }
+    const ids = Object.keys(states)
+    for (const id of this.#told.keys()) if (!Object.hasOwn(states, id)) this.#told.delete(id)
+    const same = this.#ids === ids.join(" ")
+    this.#ids = ids.join(" ")
+    return same && flows.length === 0 ? undefined : { ids, flows }
+  }
+
+  #viewOf(id: string, flow: FlowState, most: number): FlowView | undefined {
+    const startedAt = flow.startedAt
+    const known = this.#told.get(id)
+    const before = known?.startedAt === startedAt ? known : undefined
+    const fresh = before ? flow.history.tenths.values(before.until + 1) : bucketsOf(flow.history)
+    const spans = fresh.slice(0, most)
+    const head = `${flow.spec.rate} ${flow.stopped} ${flow.unsent} ${flow.traces.last()?.[0]} ${[...flow.failing.values()].map(({ number }) => number).join()}`
+    if (before && spans.length === 0 && before.head === head) return undefined
+    this.#told.set(id, { until: spans.at(-1)?.at ?? before?.until ?? -1, startedAt, head })
+    const { sent, answered, failed, unsent, stopped, spec, open } = flow
+    const counts = { sent, answered, failed, unsent, open: open.size }
+    const seen = [...flow.traces.values().slice(-paths), ...flow.failing.values()].map((trace) => this.#pathOf(trace))
+    return {
+      ...spec,
+      startedAt,
+      stopped,
+      ...counts,
+      whole: !before,
+      spans,
+      paths: seen.filter(({ number }, i) => seen.findIndex((each) => each.number === number) === i),
+    }
+  }
+
+  #pathOf({ number, at, micros, outcome, endpoint, reused, name, steps, drop }: Trace): PathView {
+    return {
+      number,
+      at,
+      micros,
+      outcome,
+      endpoint,
+      reused,
+      ...(name ? { name } : {}),
+      ...(drop ? { drop } : {}),
+      steps: steps.map(({ host, at: when, to, chains }, i) => ({
+        host: this.#kernel.hosts[host - 1]?.spec.name ?? "",
+        at: when,
+        to: `${to.address}:${to.port}`,
+        chains,
+        ...this.#nextHop(host, steps[i + 1]?.host, to.address),
+      })),
+    }
+  }
+
+  /** A packet that goes to a node for an address other than the node's own was routed there. */
+  #nextHop(from: HostId, next: HostId | undefined, destination: string): Pick<PathView["steps"][number], "nextHop"> {
+    const spec = next === undefined || next === from ? undefined : this.#kernel.hosts[next - 1]?.spec
+    const address = textAt(spec?.facts, "address")
+    const isNode = ["worker", "control-plane"].includes(textAt(spec?.facts, "role"))
+    return spec && isNode && address !== destination ? { nextHop: { host: spec.name, address } } : {}
+  }
+}
+
+/** The memory of the process that sends traffic, where this kernel runs it. */
+function clientOf(kernel: Kernel): TrafficState | undefined {
+  for (const host of kernel.hosts) {
+    if (host.spec.facts["role"] !== "users" || !kernel.owns(host.id)) continue
+    const actor = host.actors.find((each) => each?.program === "traffic" && each.condition !== "ended")
+    if (actor) return actor.state as TrafficState
+  }
+  return undefined
+}
+
+/** What became of all traffic over time, coarse: for putting branches side by side. */
+export function coursesOf(kernel: Kernel): readonly FlowCourse[] {
+  return Object.entries(clientOf(kernel)?.flows ?? {}).map(([id, { history, now, sent, answered, failed, spec }]) => {
+    const buckets = bucketsOf(history).slice(-courseMax * 10)
+    const at: Micros[] = []
+    const ok: number[] = []
+    const failures: number[] = []
+    for (const bucket of buckets) {
+      const second = (bucket.at - (bucket.at % 1_000_000)) as Micros
+      if (at.at(-1) !== second) {
+        at.push(second)
+        ok.push(0)
+        failures.push(0)
+      }
+      ok[ok.length - 1] = (ok.at(-1) ?? 0) + total(bucket.ok) / Math.max(1, bucket.span / 1_000_000)
+      failures[failures.length - 1] =
+        (failures.at(-1) ?? 0) + total(bucket.errors) / Math.max(1, bucket.span / 1_000_000)
+    }
+    const unnamed = buckets.reduce((sum, { errors }) => sum + (errors["dns"] ?? 0), now.errors["dns"] ?? 0)
+    return { id, target: spec.target, sent, answered, failed, unnamed, at, ok, failures }
+  })
+}
+
+const total = (counts: Readonly<Record<string, number>>): number =>
+  Object.values(counts).reduce((sum, each) => sum + each, 0)

@@ -1,0 +1,344 @@
+import { goQuote } from "../../api/go-text.ts"
+import { unreachable } from "../../base/assert.ts"
+import type { Json } from "../../base/json.ts"
+import { own } from "../mutable.ts"
+import { kubectlFunctions } from "./functions.ts"
+import {
+  TemplateError,
+  type Command,
+  type Jump,
+  type Part,
+  type Parts,
+  type Pipe,
+  type Place,
+  type Source,
+  type Template,
+  type Term,
+} from "./nodes.ts"
+import { parseGoTemplate } from "./parse.ts"
+import {
+  CallError,
+  GoObject,
+  isList,
+  isMap,
+  isNil,
+  isTrue,
+  sortedKeys,
+  TemplateFunction,
+  typeName,
+  unwrapped,
+  valueText,
+  type Functions,
+  type Parameter,
+  type Value,
+} from "./values.ts"
+
+/** A failure while a template runs. Its cause is the error of a function or of an included template, if any. */
+export class ExecutionError extends TemplateError {
+  /** "file:line:column" */
+  readonly location: string
+  /** `executing "name" at <text>` */
+  readonly action: string
+  readonly reason: string
+
+  constructor(location: string, action: string, reason: string, cause?: Error) {
+    super(`template: ${location}: ${action}: ${reason}${cause ? ` ${cause.message}` : ""}`, { cause })
+    this.location = location
+    this.action = action
+    this.reason = reason
+  }
+}
+
+/** What a missing map key gives, as in Go's option `missingkey`: no value, nil or an error. */
+type MissingKey = "invalid" | "zero" | "error"
+
+/** Go has much higher limits or none. These keep a runaway template from freezing the page. */
+const stepsMax = 2_000_000
+const depthMax = 100
+
+/** Building a long list or string counts as steps too, or a loop that doubles one would exhaust the memory. */
+const itemsPerStep = 2
+const charactersPerStep = 16
+
+const stepsToBuild = (value: Value): number =>
+  isList(value) ? value.length / itemsPerStep : typeof value === "string" ? value.length / charactersPerStep : 0
+
+/** Named templates that can call each other. */
+export class TemplateSet {
+  readonly functions: Functions
+  readonly missingKey: MissingKey
+  readonly templates = new Map<string, Template>()
+  steps = 0
+  depth = 0
+
+  constructor(functions: Functions, missingKey: MissingKey) {
+    this.functions = functions
+    this.missingKey = missingKey
+  }
+
+  /** Adds a template and those that it defines. Throws a {@link TemplateError}. */
+  parse(source: Source): void {
+    for (const template of parseGoTemplate(source, (name) => Object.hasOwn(this.functions, name)))
+      if (template.name === source.name || template.parts.length > 0 || !this.templates.has(template.name))
+        this.templates.set(template.name, template)
+  }
+
+  /** Appends a template's text to `output`, which keeps what came before an error. */
+  execute(name: string, data: Value, output = { text: "" }): string {
+    const template = this.templates.get(name)
+    if (!template) throw new CallError(`template: no template ${goQuote(name)} associated with template "gotpl"`)
+    if (this.depth === depthMax)
+      throw new TemplateError(`template: ${name}: exceeded maximum template depth (${depthMax})`)
+    this.depth++
+    try {
+      new Execution(this, template, data, output).run(template.parts, data)
+    } finally {
+      this.depth--
+    }
+    return output.text
+  }
+}
+
+/** The template of `kubectl -o go-template`. */
+export class GoTemplate {
+  readonly #set: TemplateSet
+
+  /** Throws a TemplateError where the template is wrong. */
+  constructor(text: string, { allowMissingKeys }: { readonly allowMissingKeys: boolean }) {
+    this.#set = new TemplateSet(kubectlFunctions, allowMissingKeys ? "invalid" : "error")
+    this.#set.parse({ name: "output", text })
+  }
+
+  /** The text for an object, up to the first error, and that error. */
+  text(object: Json): { readonly text: string; readonly problem?: string } {
+    const output = { text: "" }
+    this.#set.steps = 0
+    try {
+      return { text: this.#set.execute("output", object, output) }
+    } catch (error) {
+      if (!(error instanceof TemplateError)) throw error
+      return { text: output.text, problem: error.message }
+    }
+  }
+}
+
+type Branch = Part & { readonly type: "if" | "with" | "range" }
+type Ends = Jump | undefined
+
+/** The arguments of a call: its words, and then the result of the previous command of the pipeline. */
+interface Arguments {
+  readonly words: readonly Term[]
+  readonly piped: readonly Value[]
+  readonly dot: Value
+  readonly place: Place
+}
+
+class Execution {
+  readonly #set: TemplateSet
+  readonly #template: Template
+  readonly #output: { text: string }
+  readonly #variables: { readonly name: string; value: Value }[]
+
+  constructor(set: TemplateSet, template: Template, data: Value, output: { text: string }) {
+    this.#set = set
+    this.#template = template
+    this.#output = output
+    this.#variables = [{ name: "$", value: data }]
+  }
+
+  #count(steps: number): void {
+    this.#set.steps += steps
+    if (this.#set.steps > stepsMax)
+      throw new TemplateError(`template: ${this.#template.name}: more than ${stepsMax} steps are not simulated`)
+  }
+
+  run(parts: Parts, dot: Value): Ends {
+    this.#count(parts.length + 1)
+    for (const part of parts) {
+      if (part.type === "text") this.#output.text += part.text
+      else if (part.type === "jump") return part.to
+      else if (part.type === "template") {
+        if (!this.#set.templates.has(part.name))
+          throw this.#error(part.place, `template ${goQuote(part.name)} not defined`)
+        this.#set.execute(part.name, part.pipe && this.#pipe(part.pipe, dot), this.#output)
+      } else if (part.type === "action") {
+        const value = this.#pipe(part.pipe, dot)
+        if (part.pipe.variables.length === 0) this.#output.text += value === undefined ? "<no value>" : valueText(value)
+      } else {
+        const ends = this.#scoped(() => (part.type === "range" ? this.#range(part, dot) : this.#if(part, dot)))
+        if (ends) return ends
+      }
+    }
+    return undefined
+  }
+
+  #scoped<T>(act: () => T): T {
+    const count = this.#variables.length
+    try {
+      return act()
+    } finally {
+      this.#variables.length = count
+    }
+  }
+
+  #if({ type, pipe, body, otherwise }: Branch, dot: Value): Ends {
+    const value = this.#pipe(pipe, dot)
+    if (!isTrue(value)) return this.run(otherwise, dot)
+    return this.run(body, type === "with" ? value : dot)
+  }
+
+  #range({ pipe, body, otherwise }: Branch, dot: Value): Ends {
+    const over = unwrapped(this.#pipe({ ...pipe, variables: [] }, dot))
+    const entries = entriesOf(over)
+    if (!entries) {
+      const [{ words, place }] = pipe.commands as [Command]
+      throw this.#error(placeOf(words.at(-1)) ?? place, `range can't iterate over ${valueText(over)}`)
+    }
+    this.#count(stepsToBuild(entries))
+    if (entries.length === 0) return this.run(otherwise, dot)
+    for (const [key, value] of entries) {
+      const ends = this.#scoped(() => {
+        // One variable is the value, two are the key and the value.
+        this.#assign(pipe, pipe.variables.length === 2 ? [key, value] : [value])
+        return this.run(body, value)
+      })
+      if (ends === "break") break
+    }
+    return undefined
+  }
+
+  #pipe(pipe: Pipe, dot: Value): Value {
+    let piped: readonly Value[] = []
+    // Go unwraps interface values between commands, which turns nil into no value.
+    for (const command of pipe.commands) piped = [this.#command(command, dot, piped) ?? undefined]
+    this.#assign(pipe, piped)
+    return piped[0]
+  }
+
+  #assign({ variables, assigns }: Pipe, values: readonly Value[]): void {
+    for (const [i, name] of variables.entries()) {
+      const known = assigns ? this.#variables.findLast((variable) => variable.name === name) : undefined
+      if (known) known.value = values[i]
+      else this.#variables.push({ name, value: values[i] })
+    }
+  }
+
+  #command({ words: all, place }: Command, dot: Value, piped: readonly Value[]): Value {
+    const [first, ...words] = all as [Term, ...Term[]]
+    const args = { words, piped, dot, place }
+    if (first.type === "function") return this.#callNamed(first.name, first.place, args)
+    if (first.type === "fields") return this.#fields(first, args)
+    if (words.length + piped.length > 0)
+      throw this.#error(place, `can't give argument to non-function ${place.text.split(/\s/)[0] ?? ""}`)
+    return this.#value(first, dot)
+  }
+
+  #callNamed(name: string, place: Place, args: Arguments): Value {
+    if (name === "and" || name === "or") return this.#shortCircuit(name, args)
+    return this.#call(name, this.#set.functions[name] as TemplateFunction, place, args)
+  }
+
+  #call(name: string, { parameters, rest, call }: TemplateFunction, namePlace: Place, args: Arguments): Value {
+    const count = args.words.length + args.piped.length
+    if (rest ? count < parameters.length : count !== parameters.length)
+      throw this.#error(
+        namePlace,
+        `wrong number of args for ${name}: want ${rest ? "at least " : ""}${parameters.length} got ${count}`,
+      )
+    const values = [...args.words.map((word) => this.#value(word, args.dot)), ...args.piped].map((value, i) =>
+      this.#argument(value, (parameters[i] ?? rest) as Parameter<Value>, placeOf(args.words[i]) ?? namePlace),
+    )
+    try {
+      const result = call(...values)
+      // `index` builds nothing.
+      if (name !== "index") this.#count(stepsToBuild(result))
+      return result
+    } catch (error) {
+      if (!(error instanceof CallError || error instanceof TemplateError)) throw error
+      throw this.#error(args.place, `error calling ${name}:`, error)
+    }
+  }
+
+  #argument(value: Value, { type, accepts, zero }: Parameter<Value>, place: Place): Value {
+    if (accepts(value)) return value
+    if (value === undefined && zero) return zero()
+    if (value === undefined) throw this.#error(place, `invalid value; expected ${type}`)
+    const got = value === null ? "interface {}" : typeName(value)
+    if (accepts(unwrapped(value))) return unwrapped(value)
+    throw this.#error(place, `wrong type for value; expected ${type}; got ${got}`)
+  }
+
+  /** The first value that settles the result; later ones are not evaluated. */
+  #shortCircuit(name: "and" | "or", { words, piped, dot, place }: Arguments): Value {
+    if (words.length + piped.length === 0)
+      throw this.#error(place, `wrong number of args for ${name}: want at least 1 got 0`)
+    let value: Value
+    for (const word of words) {
+      value = this.#value(word, dot)
+      if (isTrue(value) === (name === "or")) return value
+    }
+    return piped.length > 0 ? piped[0] : value
+  }
+
+  #value(term: Term, dot: Value): Value {
+    switch (term.type) {
+      case "dot":
+        return dot
+      case "constant":
+        return term.value ?? undefined
+      case "variable":
+        return this.#variables.findLast(({ name }) => name === term.name)?.value
+      case "function":
+        return this.#callNamed(term.name, term.place, { words: [], piped: [], dot, place: term.place })
+      case "fields":
+        return this.#fields(term, { words: [], piped: [], dot, place: term.place })
+      case "pipe":
+        return this.#pipe(term.pipe, dot)
+      default:
+        return unreachable(term)
+    }
+  }
+
+  /** A chain of fields. The last one gets the arguments, and must then be a method. */
+  #fields({ of, fields, place }: Term & { readonly type: "fields" }, args: Arguments): Value {
+    let value = of ? this.#value(of, args.dot) : args.dot
+    for (const [i, name] of fields.entries()) {
+      const given = i === fields.length - 1 ? args : { ...args, words: [], piped: [] }
+      const member = value instanceof GoObject ? own(value.members, name) : undefined
+      if (member instanceof TemplateFunction) value = this.#call(name, member, place, given)
+      else if (value !== undefined && given.words.length + given.piped.length > 0)
+        throw this.#error(place, `${name} is not a method but has arguments`)
+      else value = member ?? this.#key(unwrapped(value), name, place)
+    }
+    return value
+  }
+
+  #key(value: Value, key: string, place: Place): Value {
+    const { missingKey } = this.#set
+    if (value === undefined && missingKey !== "error") return undefined
+    if (value === undefined) throw this.#error(place, `nil data; no entry for key ${goQuote(key)}`)
+    if (value === null) throw this.#error(place, `nil pointer evaluating interface {}.${key}`)
+    if (!isMap(value)) throw this.#error(place, `can't evaluate field ${key} in type interface {}`)
+    if (Object.hasOwn(value, key)) return value[key] ?? null
+    if (missingKey === "error") throw this.#error(place, `map has no entry for key ${goQuote(key)}`)
+    return missingKey === "zero" ? null : undefined
+  }
+
+  #error(place: Place, reason: string, cause?: Error): ExecutionError {
+    const { name, source } = this.#template
+    const before = source.text.slice(0, place.at).split("\n")
+    const location = `${source.name}:${before.length}:${before.at(-1)?.length ?? 0}`
+    return new ExecutionError(location, `executing ${goQuote(name)} at <${place.text}>`, reason, cause)
+  }
+}
+
+const placeOf = (term: Term | undefined): Place | undefined => (term && "place" in term ? term.place : undefined)
+
+/** What `range` goes over: a list, a map in the order of its keys, or a count. Undefined for anything else. */
+function entriesOf(value: Value): readonly (readonly [Value, Value])[] | undefined {
+  if (isNil(value)) return []
+  if (typeof value === "number" && Number.isInteger(value))
+    return Array.from({ length: Math.min(Math.max(0, value), stepsMax) }, (_, i) => [i, i])
+  if (isList(value)) return value.map((item, i) => [i, item])
+  return isMap(value) ? sortedKeys(value).map((key) => [key, value[key]]) : undefined
+}

@@ -1,0 +1,292 @@
+import { goQuote } from "../../api/go-text.ts"
+import { unquote } from "../../api/jsonpath/unquote.ts"
+import { at, pieces, type Piece, type Token } from "./lex.ts"
+import type { Command, Part, Parts, Pipe, Source, Template, Term, TemplateError } from "./nodes.ts"
+import { Float } from "./values.ts"
+
+/** Parses a file of Go's text/template into its `define`s and the file itself. https://pkg.go.dev/text/template */
+export function parseGoTemplate(source: Source, isFunction: (name: string) => boolean): readonly Template[] {
+  return new Parser(source, isFunction).templates()
+}
+
+interface List {
+  readonly parts: Parts
+  /** The words of the action that it ended with: `{{end}}`, `{{else …}}`. */
+  readonly end: "end" | "else" | undefined
+}
+
+class Parser {
+  readonly #source: Source
+  readonly #isFunction: (name: string) => boolean
+  readonly #defined: Template[] = []
+  readonly #pieces: readonly Piece[]
+  #next = 0
+  #tokens: Token[] = []
+  #end = 0
+  #loops = 0
+  /** The names of the variables that are known here, the innermost last. */
+  #known: string[] = ["$"]
+
+  constructor(source: Source, isFunction: (name: string) => boolean) {
+    this.#source = source
+    this.#isFunction = isFunction
+    this.#pieces = pieces(source)
+  }
+
+  templates(): readonly Template[] {
+    const { parts, end } = this.#list()
+    if (end !== undefined) throw this.#wrong(`unexpected {{${end}}}`)
+    return [...this.#defined, { name: this.#source.name, source: this.#source, parts }]
+  }
+
+  #list(): List {
+    const parts: Part[] = []
+    while (this.#next < this.#pieces.length) {
+      const piece = this.#pieces[this.#next++] as Piece
+      if (piece.type === "text") parts.push(piece)
+      else {
+        this.#tokens = [...piece.tokens]
+        this.#end = piece.end
+        const word = this.#peek()
+        if (word?.type === "word" && (word.text === "end" || word.text === "else")) {
+          this.#take()
+          if (word.text === "end") this.#nothingMore("end")
+          return { parts, end: word.text }
+        }
+        if (word?.type === "word" && word.text === "define") {
+          const name = this.#templateName("define clause").value
+          this.#nothingMore("define clause")
+          this.#define(name)
+        } else parts.push(this.#action())
+      }
+    }
+    return { parts, end: undefined }
+  }
+
+  #action(): Part {
+    const word = this.#peek()
+    if (!word) throw this.#wrong("missing value for command")
+    if (word.type === "word") {
+      if (word.text === "if" || word.text === "with" || word.text === "range") {
+        this.#take()
+        return this.#control(word.text)
+      }
+      if (word.text === "break" || word.text === "continue") {
+        this.#take()
+        this.#nothingMore(word.text)
+        if (this.#loops === 0) throw this.#wrong(`{{${word.text}}} outside {{range}}`)
+        return { type: "jump", to: word.text }
+      }
+      if (word.text === "template" || word.text === "block") return this.#invocation(word)
+    }
+    return { type: "action", pipe: this.#pipe("command") }
+  }
+
+  /** Takes a keyword and the quoted name after it. */
+  #templateName(context: string): { readonly value: string; readonly at: number } {
+    this.#take()
+    this.#skipSpace()
+    const token = this.#take()
+    if (!token) throw this.#wrong(`unexpected "}}" in ${context}`)
+    if (token.type !== "string") throw this.#unexpected(token, context)
+    return { value: String(this.#quoted(token)), at: token.at }
+  }
+
+  /** The body of a `define` or `block`, which sees no variables from outside. */
+  #define(name: string): void {
+    const outer = { known: this.#known, loops: this.#loops }
+    this.#known = ["$"]
+    this.#loops = 0
+    const { parts, end } = this.#list()
+    if (end === undefined) throw this.#eof()
+    if (end === "else") throw this.#wrong("unexpected {{else}} in define clause")
+    this.#known = outer.known
+    this.#loops = outer.loops
+    this.#defined.push({ name, source: this.#source, parts })
+  }
+
+  /** `{{template "name" data}}`, or `{{block "name" data}}`, which also defines it. */
+  #invocation(keyword: Token): Part {
+    const context = `${keyword.text} clause`
+    const name = this.#templateName(context)
+    const pipe = this.#skipSpace().length > 0 ? this.#pipe(context) : undefined
+    const place = { at: name.at, text: `{{${this.#source.text.slice(keyword.at, this.#end)}}}` }
+    if (keyword.text === "block") this.#define(name.value)
+    return { type: "template", name: name.value, pipe, place }
+  }
+
+  #control(type: "if" | "with" | "range"): Part {
+    const outer = [...this.#known]
+    const pipe = this.#pipe(type)
+    if (type === "range") this.#loops++
+    const then = this.#list()
+    if (type === "range") this.#loops--
+    const otherwise = then.end === "else" ? this.#otherwise(type) : []
+    if (then.end === undefined) throw this.#eof()
+    this.#known = outer
+    return { type, pipe, body: then.parts, otherwise }
+  }
+
+  /** After `{{else`: `{{else if …}}` and `{{else with …}}` share the end. */
+  #otherwise(type: "if" | "with" | "range"): Parts {
+    const [word] = this.#skipSpace()
+    if (word?.type === "word" && word.text === type && type !== "range") {
+      this.#take()
+      return [this.#control(type)]
+    }
+    this.#nothingMore("else")
+    const { parts, end } = this.#list()
+    if (end === undefined) throw this.#eof()
+    if (end === "else") throw this.#wrong("expected end; found {{else}}")
+    return parts
+  }
+
+  #pipe(context: string, closing = ""): Pipe {
+    const declared = this.#declared(context)
+    const commands: Command[] = []
+    for (;;) {
+      const [first] = this.#skipSpace()
+      if (!first || (closing !== "" && first.text === closing)) break
+      commands.push(this.#command(context))
+      const [sign] = this.#skipSpace()
+      if (sign?.text !== "|") break
+      this.#take()
+    }
+    if (closing !== "" && this.#take()?.text !== closing) throw this.#wrong("unclosed left paren")
+    if (closing === "" && this.#tokens.length > 0) throw this.#unexpected(this.#tokens[0] as Token, context)
+    if (commands.length === 0) throw this.#wrong(`missing value for ${context}`)
+    this.#known.push(...(declared.assigns ? [] : declared.variables))
+    return { ...declared, commands }
+  }
+
+  #declared(context: string): { readonly variables: readonly string[]; readonly assigns: boolean } {
+    const words = this.#skipSpace().filter(({ type }) => type !== "space")
+    const [first, second, third, fourth] = words
+    const two = first?.type === "variable" && second?.text === "," && third?.type === "variable" && context === "range"
+    const sign = two ? fourth : second
+    if (first?.type !== "variable" || (sign?.text !== ":=" && sign?.text !== "="))
+      return { variables: [], assigns: false }
+    while (this.#take() !== sign);
+    const variables = two ? [first.text, third.text] : [first.text]
+    const assigns = sign.text === "="
+    for (const name of assigns ? variables : []) this.#mustKnow(name)
+    return { variables, assigns }
+  }
+
+  #command(context: string): Command {
+    const words: Term[] = []
+    const [first] = this.#skipSpace() as [Token]
+    let end = first.at
+    for (;;) {
+      const [token] = this.#skipSpace()
+      if (!token || token.text === "|" || token.text === ")") break
+      words.push(this.#operand(context))
+      end = this.#place()
+      const next = this.#peek()
+      if (next && next.type !== "space" && next.text !== "|" && next.text !== ")")
+        throw this.#unexpected(next, "operand")
+    }
+    if (words.length === 0) throw this.#wrong(`missing value for ${context}`)
+    return { words, place: { at: first.at, text: this.#source.text.slice(first.at, end) } }
+  }
+
+  /** A term and the fields that follow it without a space. */
+  #operand(context: string): Term {
+    const token = this.#take() as Token
+    const of = this.#term(token, context)
+    const fields: string[] = []
+    // Upstream names the place of the second field where there is more than one.
+    let place = token.at
+    for (let next = this.#peek(); next?.type === "field"; next = this.#peek()) {
+      if (fields.length === 0) place = next.at
+      fields.push(next.text.slice(1))
+      this.#take()
+    }
+    if (fields.length === 0) return of
+    if (of.type === "constant") throw this.#wrong(`unexpected . after term ${goQuote(token.text)}`)
+    const text = this.#source.text.slice(token.at, this.#place())
+    return of.type === "fields" && token.type === "field"
+      ? { ...of, fields: [...of.fields, ...fields], place: { at: place, text } }
+      : { type: "fields", of: of.type === "dot" ? undefined : of, fields, place: { at: place, text } }
+  }
+
+  #term(token: Token, context: string): Term {
+    switch (token.type) {
+      case "dot":
+        return { type: "dot" }
+      case "field":
+        return { type: "fields", of: undefined, fields: [token.text.slice(1)], place: token }
+      case "variable":
+        this.#mustKnow(token.text)
+        return { type: "variable", name: token.text }
+      case "word":
+        return this.#word(token)
+      case "number":
+        return { type: "constant", value: numberOf(token.text.replaceAll("_", "")) }
+      case "string":
+      case "character":
+        return { type: "constant", value: this.#quoted(token) }
+      default:
+        if (token.text === "(") return { type: "pipe", pipe: this.#pipe("parenthesized pipeline", ")") }
+        throw this.#unexpected(token, context)
+    }
+  }
+
+  #word({ text, at: place }: Token): Term {
+    if (text === "true" || text === "false") return { type: "constant", value: text === "true" }
+    if (text === "nil") return { type: "constant", value: null }
+    if (text !== "and" && text !== "or" && !this.#isFunction(text))
+      throw this.#wrong(`function ${goQuote(text)} not defined`)
+    return { type: "function", name: text, place: { at: place, text } }
+  }
+
+  #quoted({ type, text }: Token): string | number {
+    if (text.startsWith("`")) return text.slice(1, -1)
+    const value = unquote(text)
+    if (value === undefined) throw this.#wrong("invalid syntax")
+    return type === "string" ? value : (value.codePointAt(0) ?? 0)
+  }
+
+  #mustKnow(name: string): void {
+    if (!this.#known.includes(name)) throw this.#wrong(`undefined variable ${goQuote(name)}`)
+  }
+
+  #peek(): Token | undefined {
+    return this.#tokens[0]
+  }
+
+  #skipSpace(): readonly Token[] {
+    while (this.#tokens[0]?.type === "space") this.#tokens.shift()
+    return this.#tokens
+  }
+
+  #take(): Token | undefined {
+    return this.#tokens.shift()
+  }
+
+  #place(): number {
+    return this.#tokens[0]?.at ?? this.#end
+  }
+
+  #nothingMore(context: string): void {
+    const [token] = this.#skipSpace()
+    if (token) throw this.#unexpected(token, context)
+  }
+
+  #unexpected({ text }: Token, context: string): TemplateError {
+    return this.#wrong(`unexpected ${/^[(){}]/.test(text) ? goQuote(text) : `<${text}>`} in ${context}`)
+  }
+
+  #wrong(why: string): TemplateError {
+    return at(this.#source, this.#end, why)
+  }
+
+  #eof(): TemplateError {
+    return at(this.#source, this.#source.text.length, "unexpected EOF")
+  }
+}
+
+function numberOf(literal: string): number | Float {
+  if (/^0[0-7]+$/.test(literal)) return Number.parseInt(literal, 8)
+  return /^[^xX]*[.eE]/.test(literal) ? new Float(Number(literal)) : Number(literal)
+}

@@ -1,0 +1,106 @@
+import { collectionPath, objectPath } from "../api/path.ts"
+import type { ResourceType } from "../api/resource-type.ts"
+import type { Json } from "../base/json.ts"
+import { readVariable, type Run } from "../command-kit/asks.ts"
+import { Client, isMissing, type Attempt } from "../kubectl/client.ts"
+import { compiledTypes, Discovery } from "../kubectl/discovery.ts"
+import { CommandError, reasonText, refuse } from "../command-kit/errors.ts"
+import { Flags, type Flag } from "../command-kit/flags.ts"
+import { connect } from "../kubectl/kubeconfig.ts"
+import { stringAt } from "../command-kit/mutable.ts"
+import type { Capabilities } from "./built-in-objects.ts"
+import type { LookupKey } from "./render.ts"
+import { parseVersion, type Version } from "./semver.ts"
+
+/** Helm's connection flags, and kubectl's names for them. */
+const connectionFlags = {
+  kubeconfig: "kubeconfig",
+  "kube-context": "context",
+  "kube-apiserver": "server",
+  "kube-token": "token",
+}
+
+export const globalFlags: readonly Flag[] = [
+  { name: "namespace", short: "n", type: "text" },
+  ...Object.keys(connectionFlags).map((name): Flag => ({ name, type: "text" })),
+  { name: "debug", type: "bool" },
+]
+
+export interface Cluster {
+  readonly client: Client
+  readonly discovery: Discovery
+  /** The namespace of the release. */
+  readonly namespace: string
+  readonly version: Version
+}
+
+function* connectionOf(flags: Flags): ReturnType<typeof connect> {
+  const given = Object.entries(connectionFlags).filter(([name]) => flags.given(name))
+  return yield* connect(new Flags(new Map(given.map(([name, kubectlName]) => [kubectlName, [flags.text(name)]]))))
+}
+
+export function* namespaceOf(flags: Flags): Run<string> {
+  const named = flags.text("namespace") || (yield* readVariable("HELM_NAMESPACE"))
+  if (named) return named
+  try {
+    return (yield* connectionOf(flags)).namespace
+  } catch (error) {
+    // `helm template` works without a kubeconfig.
+    if (!(error instanceof CommandError)) throw error
+    return "default"
+  }
+}
+
+const defaultVersion: Version = { numbers: [1, 36, 0], prerelease: "" }
+
+export function* openCluster(flags: Flags): Run<Cluster> {
+  const client = new Client(yield* connectionOf(flags))
+  const answer = yield* client.attempt("GET", "/version")
+  if (!answer.ok) {
+    const { trouble } = answer
+    const reason =
+      trouble.type === "unreachable" ? `Get "${client.server}/version": ${trouble.error.message}` : reasonText(trouble)
+    throw refuse(`kubernetes cluster unreachable: ${reason}`)
+  }
+  const version = parseVersion(stringAt(answer.body, "gitVersion")) ?? defaultVersion
+  return { client, discovery: new Discovery(client), namespace: yield* namespaceOf(flags), version }
+}
+
+/** The body of a response, or undefined if the object does not exist. */
+export function unlessMissing(attempt: Attempt): Json | undefined {
+  if (attempt.ok) return attempt.body
+  if (isMissing(attempt.trouble)) return undefined
+  throw new CommandError([attempt.trouble])
+}
+
+const groupVersions = (types: readonly ResourceType[]): string[] => [
+  ...new Set(types.map(({ apiVersion }) => apiVersion)),
+]
+
+export function* capabilitiesOf({ discovery, version }: Cluster): Run<Capabilities> {
+  // A search that finds nothing refreshes the cached types, which Helm always does.
+  yield* discovery.find(() => undefined)
+  const { all } = yield* discovery.types()
+  return {
+    kubeVersion: version,
+    apiVersions: [...groupVersions(all), ...all.map(({ apiVersion, kind }) => `${apiVersion}/${kind}`)],
+  }
+}
+
+/** What `helm template` and `helm lint` assume. */
+export function offlineCapabilities(flags: Flags): Capabilities {
+  const text = flags.text("kube-version")
+  const kubeVersion = text === "" ? defaultVersion : parseVersion(text)
+  if (!kubeVersion) throw refuse(`invalid kube version '${text}': invalid semantic version`)
+  // Helm is not built with the API aggregator's types.
+  const types = compiledTypes.all.filter(({ group }) => group !== "apiregistration.k8s.io")
+  return { kubeVersion, apiVersions: [...groupVersions(types), ...flags.list("api-versions")] }
+}
+
+export function* lookUp({ client, discovery }: Cluster, [apiVersion, kind, namespace, name]: LookupKey): Run<Json> {
+  const type = yield* discovery.find((types) => types.byKind(apiVersion, kind))
+  if (!type)
+    throw refuse(`error calling lookup: unable to get apiresource from unstructured: ${apiVersion}, Kind=${kind}`)
+  const path = name === "" ? collectionPath(type, namespace) : objectPath(type, namespace, name)
+  return unlessMissing(yield* client.attempt("GET", path)) ?? {}
+}

@@ -1,0 +1,95 @@
+import { byText } from "../../api/go-json.ts"
+import { print, type Run } from "../../command-kit/asks.ts"
+import { errorMessage } from "../../command-kit/error-context.ts"
+import { refuse } from "../../command-kit/errors.ts"
+import type { Flags } from "../../command-kit/flags.ts"
+import { joinPath } from "../../command-kit/paths.ts"
+import { switches, type Subcommand } from "../../command-kit/subcommands.ts"
+import { writeFile } from "../../command-kit/write-file.ts"
+import type { FileTree } from "../archive.ts"
+import { matchesGlob } from "../chart.ts"
+import { namespaceOf, openCluster } from "../cluster.ts"
+import { dryRunOf } from "../deploy.ts"
+import { definitionsOf, isNotes, sortRendered, splitManifest, withSource } from "../manifest.ts"
+import { checkReleaseName, installableChart, renderChart, renderFlags, type Request } from "../prepare.ts"
+import { userValues, withEnabledSubcharts } from "../values.ts"
+import { generateNameFlag } from "./install.ts"
+
+type Section = readonly [path: string, text: string]
+
+const joined = (sections: readonly Section[]): string => sections.map((section) => withSource(...section)).join("")
+
+/** The ordinary objects and the hooks. With `--debug`, text that is not valid YAML is printed before the error. */
+function* sectionsOf(request: Request): Run<readonly [objects: Section[], hooks: Section[]]> {
+  const { chart, flags, values } = request
+  let files: FileTree = new Map()
+  try {
+    files = yield* renderChart(request)
+    const { documents, hooks } = sortRendered(chart, files)
+    const definitions = flags.bool("include-crds") ? definitionsOf(withEnabledSubcharts(chart, values)) : []
+    const shownHooks = hooks.filter(
+      ({ events }) => !flags.bool("no-hooks") && !(flags.bool("skip-tests") && events.includes("test")),
+    )
+    return [
+      [...definitions, ...documents.map(({ path, text }): Section => [path, text])],
+      shownHooks.map(({ path, manifest }) => [path, manifest]),
+    ]
+  } catch (error) {
+    if (!flags.bool("debug")) throw refuse(`${errorMessage(error)}\n\nUse --debug flag to render out invalid YAML`)
+    yield* print(
+      joined(
+        [...files].filter(([path, text]) => !isNotes(path) && text.trim() !== "").toSorted(([a], [b]) => byText(a, b)),
+      ),
+    )
+    throw error
+  }
+}
+
+function selected(text: string, flags: Flags): string {
+  const documents = splitManifest(text)
+  const shown = flags.list("show-only").flatMap((pattern) => {
+    const found = documents.filter((document) =>
+      matchesGlob(pattern, /^# Source: [^/]+\/(.+)/.exec(document)?.[1] ?? ""),
+    )
+    if (found.length === 0) throw refuse(`could not find template ${pattern} in chart`)
+    return found
+  })
+  return shown.map((document) => `---\n${document}\n`).join("")
+}
+
+function* writeSections(folder: string, sections: readonly Section[]): Run<void> {
+  for (const path of new Set(sections.map(([each]) => each))) {
+    yield* writeFile(joinPath(folder, path), joined(sections.filter(([each]) => each === path)))
+    yield* print(`wrote ${folder}/${path}\n`)
+  }
+}
+
+export const template: Subcommand = {
+  name: "template",
+  usage: "[NAME] [CHART]",
+  summary: "Render a chart and print the manifests",
+  args: [1, 2],
+  flags: [
+    ...renderFlags,
+    generateNameFlag,
+    ...switches("include-crds", "no-hooks", "skip-tests", "is-upgrade", "create-namespace"),
+    { name: "show-only", short: "s", type: "array" },
+    { name: "api-versions", short: "a", type: "list" },
+    { name: "kube-version", type: "text" },
+    { name: "output-dir", type: "text" },
+    { name: "dry-run", type: "text", lone: "client" },
+  ],
+  *run(invocation) {
+    const { args, flags } = invocation
+    const [name = "", reference = ""] = args.length === 1 ? ["release-name", ...args] : args
+    const chart = yield* installableChart(reference, flags)
+    const values = yield* userValues(invocation)
+    checkReleaseName(name)
+    const release = { name, namespace: yield* namespaceOf(flags), revision: 1, isUpgrade: flags.bool("is-upgrade") }
+    const cluster = dryRunOf(flags) === "server" ? yield* openCluster(flags) : undefined
+    const [objects, hooks] = yield* sectionsOf({ chart, values, release, flags, cluster })
+    if (flags.given("output-dir")) return yield* writeSections(flags.text("output-dir"), [...objects, ...hooks])
+    const text = `${joined(objects).trim()}\n${joined(hooks)}`
+    yield* print(flags.given("show-only") ? selected(text, flags) : text)
+  },
+}

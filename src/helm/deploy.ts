@@ -1,0 +1,98 @@
+// What install, upgrade and rollback have in common.
+import { minutes, type Micros } from "../base/time.ts"
+import type { Run } from "../command-kit/asks.ts"
+import { errorMessage, withContext } from "../command-kit/error-context.ts"
+import { refuse } from "../command-kit/errors.ts"
+import type { Flag, Flags } from "../command-kit/flags.ts"
+import { own } from "../command-kit/mutable.ts"
+import type { Cluster } from "./cluster.ts"
+import { runHooks } from "./hooks.ts"
+import { reconcileObjects, type Target } from "./objects.ts"
+import { waitFor } from "./readiness.ts"
+import type { Release } from "./release.ts"
+
+export const timeoutFlag: Flag = { name: "timeout", type: "duration" }
+export const waitFlags: readonly Flag[] = [
+  { name: "wait", type: "text", lone: "watcher" },
+  timeoutFlag,
+  { name: "no-hooks", type: "bool" },
+]
+export const deployFlags: readonly Flag[] = [
+  ...waitFlags,
+  { name: "wait-for-jobs", type: "bool" },
+  { name: "dry-run", type: "text", lone: "client" },
+  { name: "force-conflicts", type: "bool" },
+]
+
+export const timeoutOf = (flags: Flags): Micros => flags.duration("timeout", minutes(5))
+
+/** `--atomic` is the name from Helm 3. */
+export const rollsBackOnFailure = (flags: Flags): boolean => flags.bool("rollback-on-failure") || flags.bool("atomic")
+
+export function waits(flags: Flags): boolean {
+  const strategy = flags.text("wait", "hookOnly")
+  const result = own({ watcher: true, legacy: true, true: true, hookOnly: false, false: false }, strategy)
+  if (result === undefined)
+    throw refuse(`invalid wait input "${strategy}". Valid inputs are watcher, hookOnly, and legacy`)
+  return result || rollsBackOnFailure(flags)
+}
+
+export function dryRunOf(flags: Flags): "none" | "client" | "server" {
+  const value = flags.text("dry-run", "none")
+  const mode = own({ none: "none", false: "none", client: "client", true: "client", server: "server" } as const, value)
+  if (!mode) throw refuse(`invalid dry-run value (${JSON.stringify(value)}). Must be "none", "server", or "client"`)
+  return mode
+}
+
+/** With `auto`, a release keeps the method of an earlier revision. */
+export function applyMethodOf(flags: Flags, earlier: Release | undefined): "ssa" | "csa" {
+  const value = flags.text("server-side", "auto")
+  const method = own(
+    { auto: earlier ? (earlier.apply_method ?? "csa") : "ssa", true: "ssa", false: "csa" } as const,
+    value,
+  )
+  if (!method) throw refuse(`invalid/unknown release server-side apply method: ${value}`)
+  return method
+}
+
+export interface Deployment {
+  readonly action: "install" | "upgrade" | "rollback"
+  readonly release: Release
+  readonly previous: readonly Target[]
+  readonly targets: readonly Target[]
+}
+
+export interface Failure {
+  readonly stage: "hooks" | "apply" | "wait"
+  readonly message: string
+}
+
+/** Runs the hooks and writes the objects. Without `--wait`, Helm does not look at whether they work. */
+export function* deploy(
+  cluster: Cluster,
+  flags: Flags,
+  { action, release, previous, targets }: Deployment,
+): Run<Failure | undefined> {
+  function* hooks(event: string): Run<void> {
+    if (flags.bool("no-hooks")) return
+    const work = runHooks(cluster, release, event, timeoutOf(flags))
+    yield* action === "rollback"
+      ? work
+      : withContext(action === "install" ? `failed ${event}` : `${event} hooks failed`, work)
+  }
+  const options = { serverSide: release.apply_method === "ssa", forceConflicts: flags.bool("force-conflicts") }
+  const goal = flags.bool("wait-for-jobs") ? "ready with jobs" : "ready"
+  let stage: Failure["stage"] = "hooks"
+  try {
+    yield* hooks(`pre-${action}`)
+    stage = "apply"
+    yield* reconcileObjects(cluster, previous, targets, options)
+    stage = "wait"
+    if (waits(flags)) yield* waitFor(cluster, targets, goal, timeoutOf(flags))
+    stage = "hooks"
+    yield* hooks(`post-${action}`)
+    return undefined
+  } catch (error) {
+    return { stage, message: errorMessage(error) }
+  }
+}

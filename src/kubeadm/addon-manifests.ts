@@ -1,0 +1,16 @@
+import type { JsonObject } from "../base/json.ts"
+import type { Release } from "../base/release.ts"
+
+export type AddonName = "CoreDNS" | "kube-proxy"
+
+export interface AddonSettings {
+  readonly release: Release
+  readonly endpoint: string
+  readonly podSubnet: string
+}
+
+/** The add-ons' manifests are defined with the cluster, which passes them in. */
+export interface Addons {
+  readonly objects: (name: AddonName, settings: AddonSettings) => readonly JsonObject[]
+  readonly image: (name: AddonName, release: Release) => string
+}

@@ -1,0 +1,27 @@
+// The two add-ons that kubeadm installs and upgrades. The Pod network is not among them.
+import { textAt } from "../base/json-path.ts"
+import type { JsonObject } from "../base/json.ts"
+import type { AddonName, Addons, AddonSettings } from "./addon-manifests.ts"
+import type { Api } from "./api.ts"
+import { say, type Step } from "./command.ts"
+
+/** Existing ConfigMaps are kept, because administrators edit them. So is the Service, whose address cannot change. */
+const retainedKinds = ["ConfigMap", "Service", "ServiceAccount"]
+
+export function* applyAddon(api: Api, addons: Addons, name: AddonName, settings: AddonSettings): Step {
+  for (const object of addons.objects(name, settings)) {
+    const kind = textAt(object, "kind")
+    if (retainedKinds.includes(kind)) yield* api.createOrRetain(object)
+    else yield* api.createOrUpdate(kind === "Deployment" ? yield* withCurrentReplicas(api, object) : object)
+  }
+  yield* say(`[addons] Applied essential addon: ${name}`)
+}
+
+export const corednsPath = "/apis/apps/v1/namespaces/kube-system/deployments/coredns"
+
+function* withCurrentReplicas(api: Api, deployment: JsonObject): Step<JsonObject> {
+  const replicas = ((yield* api.find(corednsPath))?.["spec"] as JsonObject | undefined)?.["replicas"]
+  return replicas === undefined
+    ? deployment
+    : { ...deployment, spec: { ...(deployment["spec"] as JsonObject), replicas } }
+}

@@ -1,0 +1,142 @@
+import { builtinRegistry } from "../api/kinds/index.ts"
+import { collectionPath, objectPath } from "../api/path.ts"
+import { assert } from "../base/assert.ts"
+import { listAt, nameOf, textAt } from "../base/json-path.ts"
+import type { JsonObject } from "../base/json.ts"
+import { millis, minutes, seconds, type Micros } from "../base/time.ts"
+import { kubeconfigPath } from "../config/kubeadm/kubeconfigs.ts"
+import { Client, isMissing, type Attempt } from "../kubectl/client.ts"
+import { CommandError, refuse, type Trouble } from "../command-kit/errors.ts"
+import { Flags, type Flag } from "../command-kit/flags.ts"
+import { connect, type Connection } from "../kubectl/kubeconfig.ts"
+import { readVariable, type Request } from "../terminal/asks.ts"
+import { now, wrap, type Step } from "./command.ts"
+import { exists, read } from "./disk.ts"
+
+const requestTimeout = seconds(10)
+/** kubeadm's `timeouts.kubernetesAPICall`. */
+const callTimeout = minutes(1)
+const retryInterval = millis(500)
+
+export const kubeconfigFlag: Flag = { name: "kubeconfig", type: "text" }
+
+/** kubeadm's client of the API server. Unless it is told otherwise, it retries for a minute while the server is unavailable. */
+export class Api {
+  readonly connection: Connection
+  readonly #client: Client
+  readonly #timeout: Micros
+
+  constructor(connection: Connection, timeout = callTimeout) {
+    this.connection = connection
+    const headers = { ...connection.headers, "user-agent": "kubeadm" }
+    this.#client = new Client({ ...connection, headers, withinMicros: requestTimeout })
+    this.#timeout = timeout
+  }
+
+  /** The same client without retries, for callers that poll. */
+  get once(): Api {
+    return new Api(this.connection, 0 as Micros)
+  }
+
+  *get(path: string): Step<JsonObject> {
+    return bodyOf(yield* this.#request("GET", path))
+  }
+
+  /** Undefined if the object does not exist. */
+  *find(path: string): Step<JsonObject | undefined> {
+    const result = yield* this.#request("GET", path)
+    return !result.ok && isMissing(result.trouble) ? undefined : bodyOf(result)
+  }
+
+  *list(path: string): Step<readonly JsonObject[]> {
+    return listAt(yield* this.get(path), "items")
+  }
+
+  *patch(path: string, patch: JsonObject): Step {
+    bodyOf(yield* this.#request("PATCH", path, patch, "application/merge-patch+json"))
+  }
+
+  *delete(path: string): Step {
+    bodyOf(yield* this.#request("DELETE", path))
+  }
+
+  *createOrUpdate(object: JsonObject): Step<JsonObject> {
+    const created = yield* this.#request("POST", pathsOf(object).collection, object)
+    return bodyOf(isTaken(created) ? yield* this.#request("PUT", pathsOf(object).own, object) : created)
+  }
+
+  /** Creates an object, and leaves one that exists unchanged. */
+  *createOrRetain(object: JsonObject): Step {
+    if (yield* this.find(pathsOf(object).own)) return
+    const created = yield* this.#request("POST", pathsOf(object).collection, object)
+    if (!isTaken(created)) bodyOf(created)
+  }
+
+  *#request(method: Request["method"], path: string, body?: JsonObject, contentType?: string): Step<Attempt> {
+    const deadline = (yield* now()) + this.#timeout
+    for (;;) {
+      const result = yield* this.#client.attempt(method, path, body, contentType)
+      if (result.ok) return result
+      if (!isTransient(result.trouble) || (yield* now()) + retryInterval > deadline)
+        return { ok: false, trouble: inGoWords(result.trouble, method, path) }
+      yield { type: "sleep", micros: retryInterval }
+    }
+  }
+}
+
+const isTransient = (trouble: Trouble): boolean =>
+  trouble.type === "unreachable" || (trouble.type === "status" && (trouble.status.code ?? 0) >= 500)
+
+const isTaken = (result: Attempt): boolean =>
+  !result.ok && result.trouble.type === "status" && result.trouble.status.reason === "AlreadyExists"
+
+/** kubeadm prints a network error as Go's HTTP client reports it, without kubectl's advice. */
+function inGoWords(trouble: Trouble, method: string, path: string): Trouble {
+  if (trouble.type !== "unreachable") return trouble
+  const verb = method.charAt(0) + method.slice(1).toLowerCase()
+  return { type: "text", message: `${verb} "${trouble.server}${path}": ${trouble.error.message}` }
+}
+
+function bodyOf(result: Attempt): JsonObject {
+  if (!result.ok) throw new CommandError([result.trouble])
+  return result.body as JsonObject
+}
+
+function pathsOf(object: JsonObject): { readonly collection: string; readonly own: string } {
+  const kind = builtinRegistry.byKind(textAt(object, "apiVersion"), textAt(object, "kind"))
+  assert(kind, "kubeadm creates only built-in kinds", nameOf(object))
+  const namespace = textAt(object, "metadata", "namespace")
+  return { collection: collectionPath(kind, namespace), own: objectPath(kind, namespace, nameOf(object)) }
+}
+
+/** A client with the server and credentials of a kubeconfig file. */
+export function* apiFrom(path: string): Step<Api> {
+  yield* wrap("failed to load admin kubeconfig", read(path))
+  return new Api(yield* connect(new Flags(new Map([["kubeconfig", [path]]]))))
+}
+
+/** The file that `--kubeconfig` names, else `admin.conf`. */
+export const adminKubeconfig = (flags: Flags): string => flags.text("kubeconfig", kubeconfigPath("admin"))
+
+/** The same, but the user's own kubeconfig comes before `admin.conf`. Upstream: GetKubeConfigPath. */
+export function* userKubeconfig(flags: Flags): Step<string> {
+  if (flags.given("kubeconfig")) return flags.text("kubeconfig")
+  const named = (yield* readVariable("KUBECONFIG"))?.split(":")[0]
+  const path = named || `${(yield* readVariable("HOME")) ?? ""}/.kube/config`
+  return (yield* exists(path)) ? path : kubeconfigPath("admin")
+}
+
+export const configMapPath = (namespace: string, name: string): string =>
+  `/api/v1/namespaces/${namespace}/configmaps/${name}`
+
+export const secretsPath = "/api/v1/namespaces/kube-system/secrets"
+
+export const isReady = (object: JsonObject | undefined): boolean =>
+  listAt(object, "status", "conditions").some(({ type, status }) => type === "Ready" && status === "True")
+
+/** The value under a key of a ConfigMap in `kube-system`. */
+export function* storedText(api: Api, name: string, key: string): Step<string> {
+  const text = textAt(yield* api.get(configMapPath("kube-system", name)), "data", key)
+  if (text === "") throw refuse(`unexpected error when reading ${name} ConfigMap: ${key} key value pair missing`)
+  return text
+}

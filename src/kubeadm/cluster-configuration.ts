@@ -1,0 +1,201 @@
+// kubeadm's ClusterConfiguration, from a file or from the ConfigMap kubeadm-config.
+// https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/
+import { goQuote } from "../api/go-text.ts"
+import { toYaml } from "../api/yaml-writer.ts"
+import { complaint } from "../api/yaml-words.ts"
+import { readDocuments } from "../api/yaml.ts"
+import { parseAddress, parseCidr } from "../base/cidr.ts"
+import { listAt, textAt } from "../base/json-path.ts"
+import { equalJson, isObject, type Json, type JsonObject } from "../base/json.ts"
+import { formatRelease, parseRelease, simulatedRelease, type Release } from "../base/release.ts"
+import {
+  apiServerPort,
+  clusterDomain,
+  defaultSettings,
+  pkiDirectory,
+  type ClusterSettings,
+  type Component,
+  type NodeSettings,
+} from "../config/kubeadm/settings.ts"
+import { refuse } from "../command-kit/errors.ts"
+import { storedText, type Api } from "./api.ts"
+import { say, wrap, type Step } from "./command.ts"
+
+export interface ClusterConfiguration extends Pick<
+  ClusterSettings,
+  "podSubnet" | "certSANs" | "externalEtcd" | "extraArgs"
+> {
+  readonly release: Release
+  /** The address of a load balancer before the API servers, without its port; empty if there is none. */
+  readonly controlPlaneEndpoint: string
+}
+
+export const defaultConfiguration = (release: Release): ClusterConfiguration => ({
+  release,
+  controlPlaneEndpoint: "",
+  podSubnet: "",
+})
+
+/** What the configuration means for the files of one control plane node. */
+export const settingsOf = (
+  { release, controlPlaneEndpoint, ...rest }: ClusterConfiguration,
+  { address }: NodeSettings,
+): ClusterSettings => ({
+  ...defaultSettings,
+  ...rest,
+  version: formatRelease(release),
+  endpoint: controlPlaneEndpoint || address,
+})
+
+const apiVersion = "kubeadm.k8s.io/v1beta4"
+
+/** The sections that have `extraArgs`. */
+const sections: Readonly<Record<Component, readonly string[]>> = {
+  etcd: ["etcd", "local"],
+  "kube-apiserver": ["apiServer"],
+  "kube-controller-manager": ["controllerManager"],
+  "kube-scheduler": ["scheduler"],
+}
+
+const etcdClientFiles = {
+  caFile: `${pkiDirectory}/etcd/ca.crt`,
+  certFile: `${pkiDirectory}/apiserver-etcd-client.crt`,
+  keyFile: `${pkiDirectory}/apiserver-etcd-client.key`,
+}
+
+function documentOf(cluster: ClusterConfiguration): JsonObject {
+  const { release, controlPlaneEndpoint, podSubnet, certSANs = [], externalEtcd } = cluster
+  const argumentsOf = (component: Component): JsonObject => {
+    const extraArgs = Object.entries(cluster.extraArgs?.[component] ?? {}).map(([name, value]) => ({ name, value }))
+    return extraArgs.length > 0 ? { extraArgs } : {}
+  }
+  return {
+    apiServer: { ...(certSANs.length > 0 ? { certSANs } : {}), ...argumentsOf("kube-apiserver") },
+    apiVersion,
+    caCertificateValidityPeriod: "87600h0m0s",
+    certificateValidityPeriod: "8760h0m0s",
+    certificatesDir: pkiDirectory,
+    clusterName: "kubernetes",
+    ...(controlPlaneEndpoint === "" ? {} : { controlPlaneEndpoint: `${controlPlaneEndpoint}:${apiServerPort}` }),
+    controllerManager: argumentsOf("kube-controller-manager"),
+    dns: {},
+    encryptionAlgorithm: "RSA-2048",
+    etcd: externalEtcd
+      ? { external: { ...etcdClientFiles, endpoints: externalEtcd } }
+      : { local: { dataDir: "/var/lib/etcd", ...argumentsOf("etcd") } },
+    imageRepository: "registry.k8s.io",
+    kind: "ClusterConfiguration",
+    kubernetesVersion: formatRelease(release),
+    networking: {
+      dnsDomain: clusterDomain,
+      ...(podSubnet === "" ? {} : { podSubnet }),
+      serviceSubnet: defaultSettings.serviceSubnet,
+    },
+    proxy: {},
+    scheduler: argumentsOf("kube-scheduler"),
+  }
+}
+
+export const clusterConfigurationText = (cluster: ClusterConfiguration): string => toYaml(documentOf(cluster))
+
+export function releaseFrom(text: string): Release {
+  const release = parseRelease(text)
+  if (release) return release
+  if (/^v?\d+\.\d+\.\d+/.test(text))
+    throw refuse(`version ${goQuote(text)} is not simulated: name a release such as ${formatRelease(simulatedRelease)}`)
+  if (/^(stable|latest|ci)/.test(text))
+    throw refuse(`version labels such as ${goQuote(text)} are not simulated: name a release`)
+  throw refuse(
+    `version ${goQuote(text)} doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
+  )
+}
+
+/** The address in "10.0.0.5" or "10.0.0.5:6443". */
+export function endpointFrom(text: string): string {
+  const [address = "", port = String(apiServerPort), ...rest] = text.split(":")
+  if (parseAddress(address)?.family !== 4 || rest.length > 0)
+    throw refuse(
+      `the endpoint ${goQuote(text)} is not simulated: use an IPv4 address, as the machines have no DNS names`,
+    )
+  if (port !== String(apiServerPort)) throw refuse(`API server ports other than ${apiServerPort} are not simulated`)
+  return address
+}
+
+/** The controller manager gives each Node a /24, so a range must be at least that large. */
+const nodePrefix = 24
+
+export function podSubnetFrom(text: string): string {
+  const cidr = parseCidr(text)
+  const invalid = `networking.podSubnet: Invalid value: ${goQuote(text)}`
+  if (!cidr) throw refuse(`${invalid}: couldn't parse subnet`)
+  if (cidr.family !== 4) throw refuse("IPv6 Pod networks are not simulated")
+  if (cidr.prefix > nodePrefix)
+    throw refuse(
+      `${invalid}: the size of pod subnet with mask ${cidr.prefix} is smaller than the size of node subnet with mask ${nodePrefix}`,
+    )
+  return text
+}
+
+/** Reads a ClusterConfiguration. A field that would have no effect here is refused unless it has its default value. */
+export function parseClusterConfiguration(text: string, defaultRelease: Release): ClusterConfiguration {
+  const { documents, problem } = readDocuments(text)
+  if (problem) throw refuse(complaint(problem))
+  const objects = documents.flatMap(({ value }) => (isObject(value) ? [value] : []))
+  const other = objects.find((each) => each["kind"] !== "ClusterConfiguration" || each["apiVersion"] !== apiVersion)
+  const [document] = objects
+  if (other || !document)
+    throw refuse(
+      `configuration other than a ClusterConfiguration of ${apiVersion} is not simulated: use flags for the rest`,
+    )
+  const given = <T>(read: (text: string) => T, otherwise: T, ...path: readonly string[]): T =>
+    textAt(document, ...path) === "" ? otherwise : read(textAt(document, ...path))
+  const texts = (...path: readonly string[]): readonly string[] => {
+    const list = path.reduce<Json | undefined>((value, field) => (isObject(value) ? value[field] : undefined), document)
+    return Array.isArray(list) ? list.filter((each) => typeof each === "string") : []
+  }
+  const extraArgs = Object.entries(sections).map(([component, path]) => {
+    const pairs = listAt(document, ...path, "extraArgs").map((each) => [textAt(each, "name"), textAt(each, "value")])
+    return [component, Object.fromEntries(pairs)]
+  })
+  const externalEtcd = texts("etcd", "external", "endpoints")
+  const cluster: ClusterConfiguration = {
+    release: given(releaseFrom, defaultRelease, "kubernetesVersion"),
+    controlPlaneEndpoint: given(endpointFrom, "", "controlPlaneEndpoint"),
+    podSubnet: given(podSubnetFrom, "", "networking", "podSubnet"),
+    certSANs: texts("apiServer", "certSANs"),
+    ...(externalEtcd.length > 0 ? { externalEtcd } : {}),
+    extraArgs: Object.fromEntries(extraArgs),
+  }
+  const { kubernetesVersion: _version, controlPlaneEndpoint: _endpoint, ...rest } = document
+  const ignored = firstDifference(rest, documentOf(cluster), [])
+  if (ignored)
+    throw refuse(`the ClusterConfiguration's ${ignored.join(".")} is not valid, or this value is not simulated`)
+  return cluster
+}
+
+/** The path of a field that is set in `given` and is missing or different in `understood`. */
+function firstDifference(
+  given: Json,
+  understood: Json | undefined,
+  path: readonly string[],
+): readonly string[] | undefined {
+  if (given === null || (Array.isArray(given) && given.length === 0)) return undefined
+  if (!isObject(given) || !isObject(understood)) return equalJson(given, understood) ? undefined : path
+  return Object.entries(given)
+    .map(([field, value]) => firstDifference(value, understood[field], [...path, field]))
+    .find((difference) => difference !== undefined)
+}
+
+/** Reads the cluster's stored configuration. `prefix` names the command in what is printed. */
+export function* fetchClusterConfiguration(
+  api: Api,
+  prefix: string,
+  defaultRelease: Release,
+): Step<ClusterConfiguration> {
+  yield* say(
+    `[${prefix}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`,
+    `[${prefix}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.`,
+  )
+  const text = yield* wrap("failed to get config map", storedText(api, "kubeadm-config", "ClusterConfiguration"))
+  return parseClusterConfiguration(text, defaultRelease)
+}

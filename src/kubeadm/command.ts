@@ -1,0 +1,93 @@
+import { millis, type Micros } from "../base/time.ts"
+import { klogLine } from "../config/klog.ts"
+import { CommandError, reasonText, refuse } from "../command-kit/errors.ts"
+import type { Flag, Flags } from "../command-kit/flags.ts"
+import { tabulate } from "../command-kit/tabwriter.ts"
+import { complain, instantNow, print } from "../terminal/asks.ts"
+import type { NetworkRun } from "../terminal/network/asks.ts"
+import { prompt } from "../node-shell/node-program.ts"
+import type { NodeFacts } from "../node-shell/operations.ts"
+import type { Addons } from "./addon-manifests.ts"
+
+/** A part of a kubeadm command. It fails by throwing a CommandError. */
+export type Step<T = void> = NetworkRun<T>
+
+export interface Call {
+  readonly flags: Flags
+  readonly args: readonly string[]
+  readonly node: NodeFacts
+  readonly addons: Addons
+}
+
+export interface Command {
+  /** The words after `kubeadm`, such as "token create". */
+  readonly name: string
+  readonly summary: string
+  /** The arguments, as the usage shows them. Without it, the command takes none. */
+  readonly usage?: string
+  readonly flags: readonly Flag[]
+  readonly run: (call: Call) => Step
+}
+
+export const say = (...lines: readonly string[]): Step => print(lines.map((line) => `${line}\n`).join(""))
+
+/** A warning in klog's format. `source` is the place in kubeadm's source that it names. */
+export function* warn(source: string, message: string): Step {
+  yield* complain(`${klogLine("W", yield* instantNow(), processId, `${source}] ${message}`)}\n`)
+}
+
+const processId = 2048
+
+export const table = (rows: readonly (readonly string[])[]): string =>
+  tabulate(
+    rows.map((cells) => cells.join("\t")),
+    { minWidth: 10, padding: 3 },
+  )
+
+export const messageOf = (error: CommandError): string => error.troubles.map(reasonText).join("\n")
+
+/** Runs a step and returns its error, if it fails. */
+export function* attempt<T>(step: Step<T>): Step<T | CommandError> {
+  try {
+    return yield* step
+  } catch (error) {
+    if (error instanceof CommandError) return error
+    throw error
+  }
+}
+
+/** Puts `context` before the message of a step that fails, as Go's errors.Wrap does. */
+export function* wrap<T>(context: string, step: Step<T>): Step<T> {
+  const result = yield* attempt(step)
+  if (result instanceof CommandError) throw refuse(`${context}: ${messageOf(result)}`)
+  return result
+}
+
+export const phase = <T>(name: string, step: Step<T>): Step<T> => wrap(`error execution phase ${name}`, step)
+
+export function* now(): Step<Micros> {
+  return (yield { type: "now" }) as Micros
+}
+
+/** Repeats a step until it succeeds. After the timeout, its last error is thrown. */
+export function* retry<T>(timeout: Micros, step: () => Step<T>, interval = millis(500)): Step<T> {
+  const deadline = (yield* now()) + timeout
+  for (;;) {
+    const result = yield* attempt(step())
+    if (!(result instanceof CommandError)) return result
+    if ((yield* now()) + interval > deadline) throw result
+    yield { type: "sleep", micros: interval }
+  }
+}
+
+export function* confirm(action: string): Step {
+  const answer = yield* prompt(`[${action}] Are you sure you want to proceed? [y/N]: `)
+  if (!/^y(es)?$/i.test(answer ?? "")) throw refuse("won't proceed; the user didn't answer (Y|y) in order to continue")
+}
+
+export function* randomText(alphabet: string, length: number): Step<string> {
+  let text = ""
+  while (text.length < length)
+    text += alphabet.charAt((yield { type: "draw", purpose: "kubeadm", below: alphabet.length }) as number)
+  return text
+}

@@ -1,0 +1,29 @@
+import { formatToken, type TokenString } from "../api/bootstrap-token.ts"
+import { decodeCertificate, digest } from "../api/x509/certificates.ts"
+import { refuse } from "../command-kit/errors.ts"
+import type { Endpoint } from "../terminal/asks.ts"
+
+const hexOf = (bytes: string): string =>
+  Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, "0")).join("")
+
+/** The SHA-256 hash of a CA certificate's public key, which lets a new node recognise its cluster. */
+export function publicKeyPin(certificate: string): string {
+  const publicKey = decodeCertificate(certificate)?.publicKey
+  if (publicKey === undefined)
+    throw refuse("failed to parse CA certificate: data does not contain any valid RSA or ECDSA certificates")
+  return `sha256:${hexOf(digest(publicKey))}`
+}
+
+/** The command that joins a node to the cluster at that endpoint, over several lines. */
+export function joinCommand(
+  { server, authority = "" }: Endpoint,
+  token: TokenString,
+  controlPlane?: { readonly certificateKey: string | undefined },
+): string {
+  const key = controlPlane?.certificateKey
+  return [
+    `kubeadm join ${server.replace(/^https:\/\//, "")} --token ${formatToken(token)} `,
+    `--discovery-token-ca-cert-hash ${publicKeyPin(authority)} `,
+    ...(controlPlane ? [`--control-plane ${key === undefined ? "" : `--certificate-key ${key}`}`] : []),
+  ].join("\\\n\t")
+}

@@ -1,0 +1,81 @@
+import { filesOn } from "../terminal/files.ts"
+import { networkCommands, networkPrograms } from "../terminal/network/index.ts"
+import { terminalOn } from "../terminal/terminal.ts"
+import type { Machine } from "../terminal/machine.ts"
+import type { Shell } from "../terminal/memory.ts"
+import { helm, readsValues } from "../helm/helm.ts"
+import { identityCommands } from "../terminal/commands/identity.ts"
+import { kubectl, readsManifest } from "../kubectl/kubectl.ts"
+import { kustomize } from "../kubectl/kustomize/command.ts"
+import { operatorTool } from "./operator-tool.ts"
+
+const home = "/home/learner"
+
+/** What a shell is when it is opened. */
+const fresh: Shell = {
+  variables: {
+    HOME: home,
+    USER: "learner",
+    LOGNAME: "learner",
+    HOSTNAME: "laptop",
+    SHELL: "/bin/bash",
+    PATH: "/usr/local/bin:/usr/bin:/bin",
+    PWD: home,
+    LANG: "C.UTF-8",
+    TERM: "xterm-256color",
+  },
+  directory: home,
+  functions: {},
+  aliases: { k: "kubectl", ll: "ls -l" },
+  code: 0,
+}
+
+const onNodes = "run it on a node: use ssh NODE, or choose Open a shell in the node's menu"
+const elsewhere: Readonly<Record<string, string>> = {
+  docker: "use kubectl run, or crictl on a node",
+  podman: "use kubectl run, or crictl on a node",
+  crictl: onNodes,
+  systemctl: onNodes,
+  journalctl: onNodes,
+  kubeadm: onNodes,
+  minikube: "the cluster is already running",
+  kind: "the cluster is already running",
+  git: "Git repositories are not simulated",
+  man: "use kubectl explain, or --help",
+  top: "see kubectl top",
+  htop: "see kubectl top",
+  ps: "the laptop has no other processes",
+  apt: "packages cannot be installed",
+  "apt-get": "packages cannot be installed",
+  brew: "packages cannot be installed",
+  python: "only shell scripts can run",
+  python3: "only shell scripts can run",
+  node: "only shell scripts can run",
+  go: "only shell scripts can run",
+  make: "only shell scripts can run",
+  yq: "use kubectl -o json with jq",
+  telnet: "use nc",
+  tmux: "open another terminal",
+  screen: "open another terminal",
+}
+
+/** Where the learner works. */
+export const laptop: Machine = {
+  shell: () => fresh,
+  files: filesOn,
+  commands: {
+    ...networkCommands,
+    ...identityCommands,
+  },
+  programs: {
+    kubectl: { run: kubectl, readsAll: readsManifest },
+    helm: { run: helm, readsAll: readsValues },
+    kustomize: { run: kustomize },
+    operator: { run: operatorTool },
+    ...networkPrograms,
+  },
+  absent: Object.fromEntries(Object.entries(elsewhere).map(([name, where]) => [name, `not on this laptop: ${where}`])),
+}
+
+/** The learner's laptop: lines run in shells, and talk to the cluster over the network. */
+export const terminal = terminalOn(laptop)

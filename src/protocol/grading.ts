@@ -1,0 +1,79 @@
+import type { Scenario } from "../cluster/scenario-file.ts"
+import type { ExamFeature } from "../scenarios/exam.ts"
+import type { Saved } from "./time.ts"
+
+export { studentMax } from "../cluster/recording/limits.ts"
+
+/** The exam that is taken in the open cluster. */
+export interface ExamView {
+  readonly student: string
+  readonly allowed: readonly ExamFeature[]
+}
+
+/** Answers the order `result`; undefined outside an exam. */
+export interface ResultAnswer {
+  readonly type: "result"
+  readonly id: number
+  readonly result: ExamResult | undefined
+}
+
+/** The file that a student hands in. Grading checks every field and trusts none. */
+export interface ExamResult {
+  readonly kind: "ExamResult"
+  readonly version: 1
+  readonly student: string
+  readonly scenario: { readonly title: string; readonly hash: string }
+  /** The score that the student saw. */
+  readonly points: number
+  readonly recording: Saved
+}
+
+/** The text of a result, a recording or a link; or why the file could not be read. */
+export type Submission = { readonly file: string } & ({ readonly text: string } | { readonly error: string })
+
+/** Asks a worker for one {@link Grade}. It needs no open cluster. */
+export interface GradeRequest {
+  readonly type: "grade"
+  readonly scenario: Scenario
+  readonly submission: Submission
+}
+
+/** One row of the grade sheet. */
+export type Grade = GradedRun | { readonly file: string; readonly status: "error"; readonly error: string }
+
+/** What a replay found. Times are simulated seconds since the scenario's clock started. */
+export interface GradedRun {
+  readonly file: string
+  /** `flagged` if there are forbidden actions or warnings. */
+  readonly status: "ok" | "flagged"
+  /** Empty for a run outside exam mode. */
+  readonly student: string
+  readonly seed: number
+  readonly verdict: "passed" | "failed"
+  /** The goals' points minus the cost of hints, and at least 0. */
+  readonly points: number
+  readonly pointsMax: number
+  readonly seconds: number
+  readonly goals: readonly GradedGoal[]
+  readonly hints: number
+  readonly hintCost: number
+  readonly forbidden: readonly ForbiddenAction[]
+  readonly warnings: readonly string[]
+  /** The student's own recording with exam mode off, for the instructor to open. */
+  readonly run: Saved
+}
+
+export interface GradedGoal {
+  readonly name: string
+  readonly passed: boolean
+  readonly points: number
+  readonly pointsMax: number
+  readonly atSeconds: number | undefined
+}
+
+export interface ForbiddenAction {
+  /** The type of the input, or "rewind". */
+  readonly type: string
+  readonly description: string
+  readonly atSeconds: number
+}
