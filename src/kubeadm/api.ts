@@ -20,7 +20,7 @@ const retryInterval = millis(500)
 
 export const kubeconfigFlag: Flag = { name: "kubeconfig", type: "text" }
 
-/** kubeadm's client of the API server. Unless it is told otherwise, it retries for a minute while the server is unavailable. */
+/** kubeadm's API client. By default it retries for a minute while the server is unavailable. */
 export class Api {
   readonly connection: Connection
   readonly #client: Client

@@ -26,7 +26,7 @@ export interface ClusterConfiguration extends Pick<
   "podSubnet" | "certSANs" | "externalEtcd" | "extraArgs"
 > {
   readonly release: Release
-  /** The address of a load balancer before the API servers, without its port; empty if there is none. */
+  /** The address of the load balancer in front of the API servers, without its port; empty if there is none. */
   readonly controlPlaneEndpoint: string
 }
 
@@ -36,7 +36,7 @@ export const defaultConfiguration = (release: Release): ClusterConfiguration => 
   podSubnet: "",
 })
 
-/** What the configuration means for the files of one control plane node. */
+/** The settings for generating one control plane node's files from the configuration. */
 export const settingsOf = (
   { release, controlPlaneEndpoint, ...rest }: ClusterConfiguration,
   { address }: NodeSettings,

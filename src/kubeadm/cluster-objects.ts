@@ -71,7 +71,7 @@ export const uploadedCertificatesAccess = readAccess(
   [group(nodeTokenGroup)],
 )
 
-/** What makes `admin.conf` an administrator. */
+/** The binding that gives `admin.conf` cluster-admin rights. */
 export const adminsBinding = clusterBinding("kubeadm:cluster-admins", "cluster-admin", group("kubeadm:cluster-admins"))
 
 const autoApproval = "system:certificates.k8s.io:certificatesigningrequests"

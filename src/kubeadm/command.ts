@@ -9,7 +9,7 @@ import { prompt } from "../node-shell/node-program.ts"
 import type { NodeFacts } from "../node-shell/operations.ts"
 import type { Addons } from "./addon-manifests.ts"
 
-/** A part of a kubeadm command. It fails by throwing a CommandError. */
+/** A step of a kubeadm command. It fails by throwing a CommandError. */
 export type Step<T = void> = NetworkRun<T>
 
 export interface Call {

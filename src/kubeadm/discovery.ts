@@ -24,7 +24,7 @@ export interface Discovery {
   readonly pins: readonly string[]
 }
 
-/** The cluster's API endpoint and CA certificate, once the token's signature and the pinned key vouch for them. */
+/** Returns the cluster's API endpoint and CA certificate, verified by the token's signature and the pinned key. */
 export function* discover({
   endpoint,
   token,

@@ -45,7 +45,7 @@ export interface Phase {
   readonly run: (init: Init) => Step
 }
 
-/** What a phase with sub-phases prints before them. */
+/** The line that a phase prints before its sub-phases. */
 export const introductions: Readonly<Record<string, string>> = {
   certs: `[certs] Using certificateDir folder "${pkiDirectory}"`,
   kubeconfig: `[kubeconfig] Using kubeconfig folder "${kubernetesDirectory}"`,

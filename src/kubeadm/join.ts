@@ -45,7 +45,7 @@ import { downloadCertificates, sharedFiles, validateCertificateKey } from "./upl
 const tlsBootstrapTimeout = minutes(5)
 const bootstrapKubeconfig = kubeconfigPath("bootstrap-kubelet")
 
-/** What a node has learned from its cluster with nothing but the token. */
+/** The cluster information that a node discovers using only the token. */
 interface Joining extends Call {
   /** Authenticates with the token. */
   readonly api: Api
@@ -155,7 +155,7 @@ Please ensure that:
 `)
 }
 
-/** Gives the kubelet the token, with which it asks for a certificate of its own. */
+/** Gives the kubelet the token, with which it requests its own certificate. */
 function* bootstrapKubelet({ api, token, node, kubeletConfiguration }: Joining): Step {
   const existing = yield* wrap(`cannot get Node "${node.name}"`, api.find(`/api/v1/nodes/${node.name}`))
   if (isReady(existing))

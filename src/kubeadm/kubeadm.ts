@@ -31,7 +31,7 @@ const commands: readonly Command[] = [
   version,
 ]
 
-/** What the real kubeadm has and this one does not. */
+/** The real kubeadm's commands that are not simulated. */
 const otherCommands = [
   "alpha",
   "certs generate-csr",

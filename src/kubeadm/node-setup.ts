@@ -30,7 +30,7 @@ export const nodeFlags: readonly Flag[] = [
   { name: "node-name", type: "text" },
 ]
 
-/** These flags are accepted when they say what is the case anyway. */
+/** These flags are accepted only if their values match the simulated ones. */
 export function checkNodeFlags(flags: Flags, { name, address }: NodeSettings): void {
   const accepted: Readonly<Record<string, readonly string[]>> = {
     "apiserver-advertise-address": [address, "0.0.0.0"],

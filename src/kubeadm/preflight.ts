@@ -139,7 +139,7 @@ export function imagesOf({ node, addons }: Call, cluster: ClusterConfiguration):
 
 const pullTimeout = seconds(30)
 
-/** Has the container runtime pull an image unless the node has it; false if it did not arrive. */
+/** Pulls an image unless the node already has it. Returns false if the pull fails. */
 export function* pullImage(image: string): Step<boolean> {
   if (yield* onNode("hasImage", image)) return true
   yield* onNode("pullImage", image)

@@ -82,7 +82,7 @@ function* cleanUpNode(hasEtcd: boolean): Step {
   if ((yield* onNode("runtimeError")) === null) yield* onNode("removePods")
   else yield* warn("cleanupnode.go:105", "[reset] Failed to remove containers: the container runtime is not running")
   yield { type: "sleep", micros: millis(500) }
-  // Only now that etcd has stopped does its directory stay empty.
+  // etcd's directory can only be emptied after etcd has stopped.
   if (hasEtcd) yield* emptyFolder(etcdFolder)
   yield* say(`[reset] Deleting contents of directories: [${emptiedFolders.join(" ")}]`)
   for (const folder of emptiedFolders) yield* emptyFolder(folder)

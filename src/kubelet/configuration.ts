@@ -1,4 +1,4 @@
-// What the kubelet reads when it starts. Flags override the configuration file.
+// Loads the kubelet's configuration at startup. Flags override the configuration file.
 // https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/
 import { goQuote } from "../api/go-text.ts"
 import { readCertificate } from "../api/x509/pki.ts"
@@ -44,7 +44,7 @@ const readFields = [
   "staticPodPath",
 ]
 
-/** kubeadm's values of fields whose features work in this one way here. */
+/** Fields for which only kubeadm's value is simulated. */
 const assumedFields = {
   "authentication.anonymous.enabled": false,
   "authentication.webhook.enabled": true,
@@ -54,7 +54,7 @@ const assumedFields = {
   healthzPort: 10_248,
 }
 
-/** `machine` is what the kubelet finds out about its machine by itself. */
+/** `machine` holds the facts that the kubelet discovers about its machine. */
 export function readKubeletConfig(startup: Startup, machine: KubeletConfig): KubeletConfig {
   const parsed = parseFlags(startup.argv.slice(1), knownFlags)
   const flags = parsed.ok ? parsed.value : fail(parsed.error, "failed to parse kubelet flag")

@@ -5,24 +5,26 @@ import type { EventDraft } from "../client/event-correlation.ts"
 import type { Context, Disk } from "../sim/types.ts"
 import type { Level } from "../config/klog.ts"
 
-/** A line that a service of the node has written, which systemd's journal keeps. */
+/** A line in a service's systemd journal. */
 export interface JournalLine {
   readonly at: Micros
   /** "systemd" for a line that systemd writes about the service, and "plain" for one that is not in klog's format. */
   readonly level: Level | "systemd" | "plain"
-  /** Which life of the process wrote it. */
+  /** The incarnation of the process that wrote the line. */
   readonly life: number
   readonly text: string
 }
 
-/** So many lines are kept: the oldest go first. */
+/** The maximum number of lines kept. The oldest are dropped first. */
 const linesMax = 200
 const keyOf = (service: string): string => `journal/${service}`
 
 export const journalOf = (disk: Pick<Disk, "read">, service: string): readonly JournalLine[] =>
   (disk.read(keyOf(service)) as readonly JournalLine[] | undefined) ?? []
 
-/** Writes a line as the kubelet does. Only what is rare is written: the real one also tells of each turn that a Pod takes. */
+/**
+ * Writes a line to the kubelet's log. Only rare events are logged, whereas the real kubelet also logs every Pod sync.
+ */
 export const log = (context: Context, level: JournalLine["level"], text: string): void =>
   logService(context, "kubelet", level, text)
 
@@ -38,7 +40,7 @@ export function logService(
   )
 }
 
-/** A Warning event also stands in the kubelet's log. Upstream: StartStructuredLogging of the event broadcaster. */
+/** Copies a Warning event to the kubelet's log. Upstream: StartStructuredLogging of the event broadcaster. */
 export function logWarning(
   context: Context,
   { involved: { apiVersion, kind, name, namespace = "" }, reason, message }: EventDraft,

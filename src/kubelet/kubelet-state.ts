@@ -14,15 +14,15 @@ import type { PodsState } from "./pod-workers/state.ts"
 import type { VolumeManager } from "./volumes/state.ts"
 import type { KubeletServer } from "./server/state.ts"
 
-/** A kubelet's memory. It ends with the process. */
+/** A kubelet's in-memory state. It is lost when the process exits. */
 export interface KubeletState {
   readonly config: KubeletConfig
   readonly net: Sockets
   readonly client: ApiClient
   readonly asker: Asker
-  /** Its own Node, as the server has it. */
+  /** Watches the kubelet's own Node. */
   readonly nodes: Informer
-  /** All Services: containers are told of those in their namespace. */
+  /** Watches all Services, for the containers' Service environment variables. */
   readonly services: Informer
   readonly events: Recorder
   readonly lease: LeaseLoop
@@ -34,9 +34,9 @@ export interface KubeletState {
   readonly volumes: VolumeManager
   /** The pressure conditions that are true, and when each one's threshold was last met. Frozen. */
   pressures: Readonly<Partial<Record<Pressure, Micros>>>
-  /** Since when each eviction threshold has been met, by its index. Frozen. */
+  /** When each eviction threshold was first met, by its index. Frozen. */
   thresholdsMetSince: Readonly<Record<number, Micros>>
-  /** Set until it has a client certificate. Frozen. */
+  /** Set until the kubelet has a client certificate. Frozen. */
   bootstrap?: TlsBootstrap | undefined
   /** Set while the kubelet waits for its next client certificate. */
   rotation?: PendingCertificate | undefined
@@ -54,53 +54,53 @@ export interface TlsBootstrap {
   readonly polls: number
 }
 
-/** The heartbeat: a Lease of 40 s that is renewed every 10 s and a little more. */
+/** The node heartbeat: a 40 s Lease, renewed every 10 s plus jitter. */
 export interface LeaseLoop {
-  /** As last read or written; undefined where the kubelet does not know one. */
+  /** The Lease as last read or written; undefined if unknown. */
   lease: ApiObject | undefined
-  /** What the call under way is; undefined where none is. */
+  /** The request in flight, if any. */
   call: "get" | "node" | "create" | "update" | undefined
-  /** What began the loop: its turns are because of that. */
+  /** The event that started the loop, recorded as the cause of every renewal. */
   began: EventId
-  /** Tries to update within this turn, and waits to read it. */
+  /** Update attempts in this renewal, and (`waits`) back-offs before reading the Lease again. */
   tries: number
   waits: number
 }
 
-/** How a kubelet makes itself known: the Node object, then the CSINode object. */
+/** Node registration: the kubelet creates the Node object, then the CSINode object. */
 export interface Registration {
-  /** Whether there is a Node object of its name. */
+  /** Whether the Node object exists. */
   registered: boolean
   tries: number
 }
 
-/** The report of the node's status: when it changes, and every five minutes. */
+/** Reports the node's status when it changes, and otherwise every five minutes. */
 export interface StatusLoop {
   readiness: Readiness
-  /** The Node as the kubelet last saw it: by its watch, or in an answer. */
+  /** The Node as last seen in the watch or in a response. */
   node: JsonObject | undefined
-  /** The origin of the loop's grid; drawn when it begins. */
+  /** The time from which the loop's ticks are counted. Chosen at random when the loop starts. */
   origin: Micros
   reportedAt: Micros | undefined
-  /** Added to the five minutes after a report of a change, so that the reports of a cluster spread. */
+  /** Jitter added to the five minutes after reporting a change, to spread out the reports of a cluster's kubelets. */
   delay: number
   busy: boolean
-  /** Whether the status is to be looked at again when the call under way is answered. */
+  /** Whether to check the status again when the request in flight completes. */
   again: boolean
 }
 
-/** What a kubelet knows of its container runtime beside what that keeps. */
+/** The state of the kubelet's connection to its container runtime. */
 export interface RuntimeLink {
-  /** Calls under way: by tag, the flow that waits. */
+  /** Calls in flight: the waiting flow, by tag. */
   readonly calls: Table<string, number>
   nextCall: number
-  /** Since when the runtime does not answer; undefined as long as it does. */
+  /** When the runtime stopped responding; undefined while it responds. */
   lostAt: Micros | undefined
-  /** Where the grid begins on which the kubelet asks how the runtime is. */
+  /** The time from which the periodic runtime health checks are counted. */
   readonly origin: Micros
 }
 
-/** Writes an Event about the kubelet's own Node; it names no uid, as a kubelet may speak before there is a Node. */
+/** Records an Event about the kubelet's own Node. It has no uid, because the Node may not exist yet. */
 export function tellEvent(
   state: KubeletState,
   context: Context,
@@ -111,19 +111,19 @@ export function tellEvent(
   recordEvent(state, context, { involved, type: "Normal", reason, message })
 }
 
-/** Writes an Event; what is a warning stands in the kubelet's log, too. */
+/** Records an Event. Warnings also go to the kubelet's log. */
 export function recordEvent({ net, client, events }: KubeletState, context: Context, draft: EventDraft): void {
   if (draft.type === "Warning") logWarning(context, draft)
   record(context, net, client, events, draft)
 }
 
-/** What a kubelet that sees its conditions for the first time has to say. */
+/** Records the Events that a kubelet emits when it first sets its pressure conditions. */
 export function tellPressures(state: KubeletState, context: Context): void {
   for (const reason of ["NodeHasSufficientMemory", "NodeHasNoDiskPressure", "NodeHasSufficientPID"])
     tellEvent(state, context, reason)
 }
 
-/** The body of a successful answer, or undefined. */
+/** The body of a successful response, or undefined. */
 export const okBody = (heard: Heard): Json | undefined =>
   heard.type === "answer" && heard.response.status < 300 ? heard.response.body : undefined
 

@@ -23,7 +23,7 @@ import type { Node } from "../api/kinds/core/node.ts"
 import { instanceOf } from "./server/container-logs.ts"
 
 type Pair = { readonly actual: unknown; readonly expected: unknown }
-/** Each runner knows the columns of its own table. */
+/** Runs one row of an upstream table. Each runner handles the columns of its own table. */
 type Runner = (value: Record<string, never>, item: Case) => Pair
 
 const tables = [
@@ -43,10 +43,13 @@ interface ActionCase {
   readonly results: readonly [Record<string, unknown>]
 }
 
-/** The hashes that the containers of Kubernetes' own test Pods have, learnt from the rows in which nothing has changed. */
+/** The container hashes of upstream's test Pods, inferred from the rows in which nothing changed. */
 const learnt = new Map<string, number>()
 
-/** What probes had found is not in the rows; it is read off the words of the kills that followed, and else they had succeeded. */
+/**
+ * The rows have no probe results. Failures are inferred from the expected kill messages; other probes count as
+ * successful.
+ */
 function actionsCase(value: Record<string, never>): Pair {
   const { arguments: given, results } = value as unknown as ActionCase
   const [wanted] = results
@@ -69,7 +72,7 @@ function actionsCase(value: Record<string, never>): Pair {
   return { actual: comparable(actions), expected: comparable(fromTable(wanted, kills)) }
 }
 
-/** Rows in which a sidecar with a startup probe runs and nothing follows are those in which the probe had not answered. */
+/** If a sidecar with a startup probe is running and the row expects nothing to start, the probe has no result yet. */
 function unseen(wanted: Record<string, unknown>, given: ActionCase["arguments"], probe: string): "success" | undefined {
   const waits =
     probe === "startup" &&
@@ -190,7 +193,7 @@ const quiet = {
   probes: { started: () => undefined, ready: () => undefined },
 }
 
-/** The whole status; what the fixture's probes say (all ready) and its second address are left out. */
+/** Compares the whole status, except the fixture's probe results (all ready) and its second IP. */
 function wholeStatusCase(value: Record<string, never>): Pair {
   const row = value as unknown as {
     pod: Partial<Pod>
@@ -547,9 +550,9 @@ function learnHashes(cases: readonly Case[]): void {
 
 const listFile = new URL("kubelet-failing.txt", import.meta.url)
 
-describe("Kubernetes' own expectations of a kubelet", () => {
+describe("upstream's kubelet test tables", () => {
   const cases = tables.flatMap((name) => readTable(name) ?? [])
-  test.skipIf(cases.length === 0)("hold for all rows but those on the list, which only shrinks", () => {
+  test.skipIf(cases.length === 0)("pass for all rows except the known failures, whose list may only shrink", () => {
     learnHashes(cases.filter(({ test: name }) => name?.startsWith("TestComputePodActions")))
     const failing = cases
       .filter((item) => {

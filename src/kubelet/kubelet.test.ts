@@ -22,7 +22,7 @@ const heartbeatAt = (script: ClusterScript): number =>
     objectAt(script, "nodes/node-1").status.conditions.find(({ type }) => type === "Ready")?.lastHeartbeatTime ?? "",
   ) / 1000
 
-/** The different values that something takes while the cluster runs on, looked at every second. */
+/** Runs the cluster, samples `of` every second, and returns each new value. */
 function values(script: ClusterScript, forSeconds: number, of: (script: ClusterScript) => number): readonly number[] {
   const seen: number[] = []
   for (let i = 0; i < forSeconds; i++) {
@@ -36,7 +36,7 @@ function values(script: ClusterScript, forSeconds: number, of: (script: ClusterS
 const gaps = (times: readonly number[]): readonly number[] => times.slice(1).map((time, i) => time - (times[i] ?? 0))
 
 describe("a kubelet", () => {
-  it("makes its node known: events, the Node, then the CSINode, and is ready when it has both and a network", () => {
+  it("registers its node with events, the Node and the CSINode, and is ready once it has both objects and a network", () => {
     expect(cluster().play("run 12s")).toMatchInlineSnapshot(`
       "   1.9  kubelet:node-1     create events Starting: Starting kubelet.
          1.9  kubelet:node-1     create events NodeHasSufficientMemory: Node node-1 status is now: NodeHasSufficientMemory
@@ -53,7 +53,7 @@ describe("a kubelet", () => {
     `)
   })
 
-  it("renews its Lease every 10 s and up to 4 % more", () => {
+  it("renews its Lease every 10 s, with up to 4% jitter", () => {
     const script = cluster()
     script.play("run 20s")
     const between = gaps(values(script, 300, renewedAt))
@@ -63,7 +63,7 @@ describe("a kubelet", () => {
     expect(new Set(between).size).toBeGreaterThan(20)
   })
 
-  it("reports its status every five minutes where nothing changes, the first time after half to one and a half as long", () => {
+  it("reports an unchanged status every five minutes, with 50% jitter on the first interval", () => {
     const script = cluster()
     script.play("run 20s")
     const [first = 0, ...later] = gaps(values(script, 1_500, heartbeatAt))
@@ -73,7 +73,7 @@ describe("a kubelet", () => {
     for (const gap of later) expect(Math.abs(gap - 300)).toBeLessThanOrEqual(10)
   })
 
-  it("takes up its work where it was when it was frozen with a call under way", () => {
+  it("resumes renewing its Lease after being frozen with a request in flight", () => {
     const script = cluster()
     script.play("run 30s")
     const calls = (): string | undefined => script.state<KubeletState>("node-1", "kubelet").lease.call
@@ -81,7 +81,7 @@ describe("a kubelet", () => {
     const asked = script.world.now
     script.play("hang kubelet on node-1\nrun 30s")
     expect(calls()).toBe("update")
-    // The answer has come long ago: it is read now, and the next turn is due from now on.
+    // The response arrived long ago but is only read now, so the next renewal is timed from now.
     script.play("resume kubelet on node-1\nrun 1s")
     expect(calls()).toBeUndefined()
     const between = gaps(values(script, 60, renewedAt))
@@ -89,7 +89,7 @@ describe("a kubelet", () => {
     expect(between.slice(1).every((gap) => gap >= 10 && gap < 10.41)).toBe(true)
   })
 
-  it("survives a long absence of the API server: it renews within seconds of its return, and tells what happened meanwhile", () => {
+  it("survives a long API server outage: renews within seconds of recovery and sends the events that it missed", () => {
     const script = cluster()
     script.play("run 30s\nstop kube-apiserver on control-plane\nrun 20s\nkill kubelet on node-1\nrun 40s")
     const told = script.play("start kube-apiserver on control-plane\nrun 30s")
@@ -98,7 +98,7 @@ describe("a kubelet", () => {
     expect(gaps(back).every((gap) => gap >= 10 && gap < 10.41)).toBe(true)
   })
 
-  it("mends its status when somebody spoils it, at its next look", () => {
+  it("restores its status on the next tick after another client overwrites it", () => {
     const script = cluster(/events|-controller/)
     script.play("run 30s")
     const told = script.play(`

@@ -21,7 +21,10 @@ const requestsPath = "/apis/certificates.k8s.io/v1/certificatesigningrequests"
 const pollFirst = millis(100)
 const pollMax = seconds(8)
 
-/** What the bootstrap kubeconfig says; undefined if there is none, or if the kubelet has its own kubeconfig already. */
+/**
+ * The settings from the bootstrap kubeconfig; undefined if there is none, or if the kubelet already has its own
+ * kubeconfig.
+ */
 export function pendingBootstrap(
   context: Context,
   { bootstraps, credentials }: KubeletConfig,
@@ -72,7 +75,9 @@ function signingRequest(node: string, key: string): JsonObject {
   }
 }
 
-/** Handles an answer about the request. The kubelet's start goes on, or the request is tried again, with `kubelet/begin`. */
+/**
+ * Handles a response about the CertificateSigningRequest. The `kubelet/begin` timer then continues startup or retries.
+ */
 export function hearBootstrap(state: KubeletState, context: Context, bootstrap: TlsBootstrap, heard: Heard): void {
   const body = okBody(heard)
   const request = isObject(body) ? body : undefined

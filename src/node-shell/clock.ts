@@ -3,13 +3,13 @@ import type { Micros } from "../base/time.ts"
 import { dateText } from "../shell/commands/clock.ts"
 import type { Context } from "../sim/types.ts"
 
-/** A moment of the simulation in the words of `date`'s format. */
+/** Formats a simulation time with a `date` format string. */
 export const clockText = (format: string, { epochMicros }: Pick<Context, "epochMicros">, at: Micros): string =>
   dateText(format, epochMicros + at, formatTime(instantAt(epochMicros as Instant, at)))
 
 const [minute, hour, day] = [60, 3_600, 86_400]
 
-/** How long ago something was, as systemd says it. Upstream: format_timestamp_relative. */
+/** Formats an age as systemd does. Upstream: format_timestamp_relative. */
 export function agoText(micros: number): string {
   const seconds = Math.floor(micros / 1_000_000)
   const [minutes, hours, days] = [minute, hour, day].map((size) => Math.floor(seconds / size)) as [

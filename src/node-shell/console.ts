@@ -19,7 +19,7 @@ import { systemctl } from "./systemctl.ts"
 const home = "/root"
 const path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
-/** A shell as root has it on a node. */
+/** The initial state of root's shell on a node. */
 const fresh = (hostName: string): Shell => ({
   variables: {
     HOME: home,
@@ -38,7 +38,7 @@ const fresh = (hostName: string): Shell => ({
   code: 0,
 })
 
-/** What root has on a machine of the cluster: a Debian that kubeadm has made a node. */
+/** The shell, files and commands that root has on a cluster machine: Debian, set up as a node by kubeadm. */
 export const node: Machine = {
   shell: fresh,
   files: nodeFiles,

@@ -2,7 +2,10 @@ import { complain, nextOf, print, week, type Ask, type Outcome } from "../termin
 import { hearExecution } from "../terminal/execution.ts"
 import type { CallProgram } from "../terminal/machine.ts"
 
-/** What crictl calls where it joins a container: `_crictl exec|logs PATH [-i|-it]`. The stream is the kubelet's here, not the runtime's own. */
+/**
+ * The helper program for crictl's streaming commands: `_crictl exec|logs PATH [-i|-it]`. Unlike real crictl, it streams
+ * through the kubelet instead of the runtime.
+ */
 export const streamProgram = "_crictl"
 
 const kubelet = { server: "https://127.0.0.1:10250", insecure: true } as const

@@ -1,4 +1,7 @@
-/** The columns of crictl: twenty characters wide at least, with three between. Upstream: newDefaultTableDisplay. */
+/**
+ * Formats a table as crictl does: columns at least 20 characters wide, with 3 spaces of padding. Upstream:
+ * newDefaultTableDisplay.
+ */
 export function table(rows: readonly (readonly string[])[], minWidth = 20): string {
   const widths = (rows[0] ?? []).map((_, i) => Math.max(minWidth, ...rows.map((row) => (row[i] ?? "").length + 3)))
   return rows
@@ -8,7 +11,7 @@ export function table(rows: readonly (readonly string[])[], minWidth = 20): stri
 
 const [minute, hour, day] = [60, 3_600, 86_400]
 
-/** How long ago something was, in the words of Docker's units. */
+/** Formats an age as Docker does. */
 export function agoWords(micros: number): string {
   const seconds = Math.floor(micros / 1_000_000)
   const hours = Math.floor(seconds / hour + 0.5)
@@ -20,7 +23,7 @@ export function agoWords(micros: number): string {
   return hours < 48 ? `${hours} hours ago` : `${Math.floor(seconds / day)} days ago`
 }
 
-/** Bytes with three digits, by thousands. */
+/** Formats a size in decimal units, with three significant digits. */
 export function sizeWords(bytes: number): string {
   const units = ["B", "kB", "MB", "GB", "TB"]
   let [size, unit] = [bytes, 0]

@@ -34,7 +34,7 @@ interface Found {
 
 type Subcommand = (args: readonly string[], context: Context, runtime: RuntimeName) => Done
 
-/** Asks the node's container runtime: what it has it reads where the runtime keeps it, what is to be done it tells it. */
+/** The crictl command. It reads the runtime's state directly from disk, and sends CRI calls to change it. */
 export const crictl: TerminalCommand = (all, here) => {
   const { given, words } = splitEndpoint(all)
   const [name = "", ...args] = words
@@ -88,7 +88,7 @@ const sandboxesOn = (
     .flatMap(([uid, pod]) => pod.sandboxes.map((sandbox) => ({ uid, sandbox, pod })))
     .toSorted((a, b) => b.sandbox.createdAt - a.sandbox.createdAt)
 
-/** The flags that are given, those with a value with it, and the other words; or the flag that is not simulated. */
+/** Splits arguments into flags and positional arguments. Returns an error for a flag that is not simulated. */
 function read(
   args: readonly string[],
   known: readonly string[],
@@ -108,7 +108,7 @@ function read(
 
 const isDone = (value: object): value is Done => "type" in value
 
-/** Of several that an ID begins the newest is meant, as of names none is. */
+/** Finds the newest container whose ID has this prefix. Names do not match. */
 function containerAt(context: Context, runtime: RuntimeName, id: string | undefined): Found | Done {
   if (id === undefined) return failed("ID cannot be empty")
   return (
@@ -209,7 +209,7 @@ const timeAt = ({ epochMicros }: Context, at: Micros | undefined): string =>
   at === undefined ? "0001-01-01T00:00:00Z" : formatMicroTime(instantAt(epochMicros as Instant, at))
 const json = (value: Json): Done => done(0, `${JSON.stringify(value, null, 2)}\n`)
 
-/** What the runtime knows of a container, in the fields of the CRI's ContainerStatus. */
+/** Prints a container's CRI ContainerStatus. */
 function inspect([id]: readonly string[], context: Context, runtime: RuntimeName): Done {
   const found = containerAt(context, runtime, id)
   if (isDone(found)) return found
@@ -253,7 +253,9 @@ function inspectp([id = ""]: readonly string[], context: Context, runtime: Runti
   })
 }
 
-/** Ends containers at once, as crictl does where it is given no time; the kubelet sees that, and does what the Pod says. */
+/**
+ * Kills containers immediately, as crictl does without a timeout. The kubelet then applies the Pod's restart policy.
+ */
 function stop(args: readonly string[], context: Context, runtime: RuntimeName): Done {
   const given = read(args, [])
   if (isDone(given)) return given
@@ -271,7 +273,7 @@ function tell(context: Context, runtime: RuntimeName, ask: RuntimeAsk, afterMicr
   context.send(actorId(context.host, 0), 0, (context.now + afterMicros) as Micros, call)
 }
 
-/** By then the runtime has reported the end of the containers that it was told to stop. */
+/** Enough time for the runtime to report the exit of the containers that it stopped. */
 const stopMicros = 10
 
 /** `stopp` and `rmp`. A kubelet that uses this runtime creates the sandboxes of its Pods again. */
@@ -330,18 +332,18 @@ function logs(args: readonly string[], context: Context, runtime: RuntimeName): 
   return done(0, text)
 }
 
-/** Where the kubelet has a container. */
+/** The container's path in the kubelet's API. */
 const placeOf = ({ sandbox, container }: Found): string =>
   `${sandbox?.namespace ?? ""}/${sandbox?.name ?? ""}/${container.name}`
 
-/** A program goes on with it: it stays open. */
+/** Hands over to the streaming helper, which keeps running. */
 const joined = (...words: readonly string[]): Done => ({
   type: "script",
   text: quoted([streamProgram, ...words]),
   parameters: ["bash"],
 })
 
-/** Runs a command in a container. Flags end at the container's ID: what follows is the command's. */
+/** Runs a command in a container. Everything after the container ID belongs to the command. */
 function exec(args: readonly string[], context: Context, runtime: RuntimeName): Done {
   const at = args.findIndex((arg) => !arg.startsWith("-"))
   const given = read(args.slice(0, at < 0 ? args.length : at), [

@@ -13,10 +13,12 @@ interface Entry {
   readonly text: string
 }
 
-/** Letters that change only how it is shown: to its end, with explanations, of this boot. */
+/** Short flags that are accepted and ignored, such as -e (jump to the end), -x (explanations) and -b (this boot). */
 const taken = "exbaq"
 
-/** What the machine's services have written, and what init did last with each. `-f` asks again each second, from where it was. */
+/**
+ * Prints the logs of the machine's services, and systemd's last action on each. `-f` polls every second from a cursor.
+ */
 export const journalctl: TerminalCommand = (args, here) => {
   const given = read(args)
   if (typeof given === "string") return done(1, "", `journalctl: ${given}\n`)
@@ -39,13 +41,13 @@ export const journalctl: TerminalCommand = (args, here) => {
     .filter(({ at }) => at > from && at >= (since ?? 0) && at <= (until ?? at))
     .toSorted((a, b) => a.at - b.at)
   if (cursor !== undefined) here.files.write(cursor, String(here.context.now))
-  // Whoever follows has seen the last lines, and wants all that is new.
+  // When following, `-n` applies only to the first poll. Later polls print all new lines.
   const shown = lines === undefined || from >= 0 ? all : all.slice(Math.max(0, all.length - lines))
   if (shown.length === 0) return done(0, cursor === undefined ? "-- No entries --\n" : "")
   return done(0, (reverse ? shown.toReversed() : shown).map(({ text }) => `${text}\n`).join(""))
 }
 
-/** One for each time that somebody begins to follow. */
+/** Each `journalctl -f` gets its own cursor file. */
 const cursorFile = ({ context }: Here): string => `/run/journal-cursor-${context.now}`
 
 interface Asked {
@@ -54,12 +56,15 @@ interface Asked {
   readonly reverse: boolean
   readonly follows: boolean
   readonly cursor: string | undefined
-  /** -S and -U, as they were said. */
+  /** The unparsed values of -S and -U. */
   readonly since: string | undefined
   readonly until: string | undefined
 }
 
-/** A time as systemd reads it: "10 min ago", "-1h", "today", "12:03", "2026-01-01 12:03:00". Upstream: systemd.time(7). */
+/**
+ * Parses a time as systemd does: "10 min ago", "-1h", "today", "12:03", "2026-01-01 12:03:00". Upstream:
+ * systemd.time(7).
+ */
 function timeOf(text: string, { epochMicros, now }: Context): Micros | undefined {
   const sizes: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600, d: 86_400, w: 604_800 }
   const ago = /^(?:-(\d+) ?([smhdw])[a-z]*|(\d+) ?([smhdw])[a-z]* ago)$/.exec(text.trim())
@@ -73,7 +78,7 @@ function timeOf(text: string, { epochMicros, now }: Context): Micros | undefined
   return at === undefined ? undefined : ((at - epochMicros) as Micros)
 }
 
-/** The flags, also those that are written together ("-xeu kubelet"); or what is wrong with them. */
+/** Parses the flags, including combined ones ("-xeu kubelet"). Returns an error message if they are invalid. */
 function read(args: readonly string[]): Asked | string {
   const units: string[] = []
   let asked: Asked = {
@@ -110,7 +115,7 @@ function read(args: readonly string[]): Asked | string {
         : `Failed to add match '${word}': Invalid argument`
     for (let i = 0; i < letters.length; i++) {
       const letter = letters.charAt(i)
-      // A value stands behind its letter, or is the next word.
+      // The value either follows the letter directly or is the next argument.
       const value = (): string => {
         const rest = letters.slice(i + 1)
         i = letters.length
@@ -141,13 +146,13 @@ function entriesOf(unit: ProcessFacts, context: Context): readonly Entry[] {
     if (level === "plain") return line(at, `${unit.name}[${pid}]`, text)
     return line(at, `${unit.name}[${pid}]`, klogLine(level, instantAt(context.epochMicros as Instant, at), pid, text))
   })
-  // A service that exited by itself has that in its own lines.
+  // A service that exited by itself has already logged its exit.
   const hasExited = !unit.stopped && exitErrorOf(context, unit) !== undefined
   const last = line(unit.since, "systemd[1]", lastOf(unit))
   return hasExited ? own : unit.condition === "ended" ? [...own, last] : [last, ...own]
 }
 
-/** What became of a unit last. Of what was before that init keeps nothing. */
+/** systemd's line for a unit's last state change. Earlier ones are not kept. */
 function lastOf({ name, condition, stopped }: ProcessFacts): string {
   const unit = `${name}.service - ${unitFileOf(name).description}`
   if (condition !== "ended") return `Started ${unit}.`

@@ -4,7 +4,7 @@ import type { TerminalCommand } from "../terminal/machine.ts"
 import { clockText } from "./clock.ts"
 import { commandOf, pidOf, runningOn } from "./processes.ts"
 
-/** A way of listing: its first line, and what it says of a process. What processes use of the machine is not simulated: a dash stands for it. */
+/** An output format: its header and its row for a process. Resource usage is not simulated and is shown as a dash. */
 interface Listing {
   readonly head: string
   readonly row: (process: ProcessFacts, context: Context) => string
@@ -46,7 +46,7 @@ const listings: Readonly<Record<string, Listing>> = {
   ax: plain,
 }
 
-/** Lists what runs on the machine. */
+/** Lists the machine's processes. */
 export const ps: TerminalCommand = (args, { context }) => {
   const asked = args.join(" ")
   const listing = Object.hasOwn(listings, asked) ? listings[asked] : undefined

@@ -8,7 +8,7 @@ import { commandOf, exitErrorOf, pidOf, unitFileOf, unitsOf } from "./processes.
 import { ignoredSettingsNote } from "./runtime-commands.ts"
 import { daemonReload, loadedUnitFiles, needsDaemonReload, unitFilesOnDisk } from "../config/systemd.ts"
 
-/** What a job of systemd's takes. */
+/** The duration of a systemd job. */
 const jobMicros = millis(50)
 
 const verbs = [
@@ -27,7 +27,7 @@ const verbs = [
 type Verb = (typeof verbs)[number]
 type UnitVerb = Exclude<Verb, "list-units" | "daemon-reload">
 
-/** Flags that change only how much is printed, or in what colour. */
+/** The accepted flags. Except for --now, they affect only how output is displayed. */
 const taken: readonly string[] = [
   "--no-pager",
   "-l",
@@ -40,7 +40,7 @@ const taken: readonly string[] = [
   "--now",
 ]
 
-/** Starts, stops and shows what the machine's init keeps running. */
+/** Starts, stops and shows the machine's systemd services. */
 export const systemctl: TerminalCommand = (args, here) => {
   const other = args.find((arg) => arg.startsWith("-") && !taken.includes(arg))
   if (other !== undefined) return done(1, "", `systemctl: the option ${other} is not simulated\n`)
@@ -62,7 +62,7 @@ export const systemctl: TerminalCommand = (args, here) => {
     output: did.map(({ output }) => output).join(verb === "status" ? "\n" : ""),
     errors: did.map(({ errors }) => errors).join(""),
   }
-  // What was asked of init is done when the command ends, as systemctl waits for its jobs.
+  // systemctl waits for its jobs, so they must be finished when the command exits.
   const isJob = !failed && ["start", "stop", "restart", "enable", "disable"].includes(verb)
   const starts = verb === "start" || verb === "restart" || (verb === "enable" && args.includes("--now"))
   const warnings = names
@@ -130,12 +130,12 @@ function absent(verb: Verb, name: string): Did {
   return did(5, "", `Failed to ${verb} ${unit}: Unit ${unit} not ${verb === "stop" ? "loaded" : "found"}.\n`)
 }
 
-/** Init does what it is told by the machine's owner, too. */
+/** Sends a start or stop request to the machine's init. */
 function tellInit(context: Context, type: string, process: string, after = 1): void {
   context.send(actorId(context.host, 0), 0, (context.now + after) as Context["now"], { type, process } as Body)
 }
 
-/** What ended without being told to is started again after a while. */
+/** A service that exited without being stopped is waiting for its automatic restart. */
 const stateOf = ({ condition, stopped }: ProcessFacts): { readonly active: string; readonly sub: string } =>
   condition !== "ended"
     ? { active: "active", sub: "running" }

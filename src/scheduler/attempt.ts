@@ -3,14 +3,14 @@ import type { Pod } from "../api/kinds/core/pod/types.ts"
 import { reject, type Plugin, type Rejection, type Snapshot, type WhatIf } from "./framework.ts"
 import { withPod, withoutPod, type NodeInfo, type PodInfo } from "./node-info.ts"
 
-/** A Pod with what plugins have prepared for their filters: plugins without a state have nothing to filter. */
+/** A Pod with each plugin's PreFilter state. Plugins without an entry are skipped in the Filter phase. */
 export interface Attempt {
   readonly pod: Pod
   readonly plugins: readonly Plugin[]
   readonly states: ReadonlyMap<string, unknown>
 }
 
-/** What the first look at the Pod gives: how to filter, and which nodes alone; or why no node will do. */
+/** The outcome of the PreFilter phase: the filter state and any restriction on nodes, or a rejection for all nodes. */
 export type Begun =
   | {
       readonly type: "attempt"
@@ -50,7 +50,7 @@ export function begin(plugins: readonly Plugin[], pod: Pod, snapshot: Snapshot):
   return { type: "attempt", attempt: { pod, plugins, states }, nodes, narrowedBy }
 }
 
-/** The first plugin's objection to a node as it is. */
+/** The first filter plugin's rejection of a node, ignoring nominated Pods. */
 function rejectionOn({ pod, plugins, states }: Attempt, node: NodeInfo): Rejection | undefined {
   for (const plugin of plugins) {
     if (!plugin.filter || !states.has(plugin.name)) continue
@@ -61,8 +61,8 @@ function rejectionOn({ pod, plugins, states }: Attempt, node: NodeInfo): Rejecti
 }
 
 /**
- * Whether the Pod may go to a node: it must fit beside those that matter at least as much and for whom room was made there, and also
- * without them, since they may end up elsewhere.
+ * Runs the filters for a node. The Pod must fit with the nominated Pods of equal or higher priority, and also without
+ * them, since they may be scheduled elsewhere.
  */
 export function whyNotOn(attempt: Attempt, node: NodeInfo, snapshot: Snapshot): Rejection | undefined {
   const { pod } = attempt
@@ -77,7 +77,7 @@ export function whyNotOn(attempt: Attempt, node: NodeInfo, snapshot: Snapshot): 
 
 export const priorityOf = ({ spec }: Pod): number => spec.priority ?? 0
 
-/** A node to be changed in thought. With a snapshot, Pods for whom room was made count too. */
+/** A copy of a node on which to try adding and removing Pods. With a snapshot, nominated Pods count too. */
 export function whatIf(attempt: Attempt, from: NodeInfo, snapshot?: Snapshot): WhatIf {
   let node = from
   let states = attempt.states

@@ -6,19 +6,19 @@ import type { ApiObject } from "../api/meta.ts"
 import type { Snapshot, Source } from "./framework.ts"
 import { emptyNode, podInfo, withNode, withPod, withoutPod, type NodeInfo } from "./node-info.ts"
 
-/** The scheduler's picture of the cluster: nodes with their Pods, those that are about to be bound included. */
+/** The scheduler's cache: nodes with their Pods, including assumed Pods. */
 export interface Cluster {
   readonly infos: Table<string, NodeInfo>
-  /** Names of the nodes that exist, by zone, in the order of their arrival. */
+  /** The names of existing nodes, by zone, in the order they were added. */
   zones: readonly Zone[]
-  /** Where each Pod is counted, by uid. */
+  /** The node on which each Pod is counted, by uid. */
   readonly placed: Table<string, string>
-  /** Pods that were sent to a node and are not seen there yet, by uid. */
+  /** Assumed Pods, by uid: assigned to a node, but not yet seen as bound. */
   readonly assumed: Table<string, string>
-  /** Pods for which room was made, by "node/uid", and where, by uid. */
+  /** Nominated Pods by "node/uid", and their nominated nodes by uid. */
   readonly nominated: Table<string, Pod>
   readonly nominations: Table<string, string>
-  /** On how many nodes each image lies. */
+  /** The number of nodes that have each image. */
   readonly images: Table<string, number>
 }
 
@@ -39,7 +39,8 @@ export const emptyCluster = (): Cluster => ({
 
 const uidOf = ({ metadata }: ApiObject): string => metadata.uid ?? ""
 
-// The nodes as a list, kept beside the table: a decision looks at many, and between two decisions few have changed.
+// Caches the nodes as a list beside the table, because a scheduling cycle reads many nodes and few change between
+// cycles.
 const lists = new WeakMap<
   Table<string, NodeInfo>,
   { readonly zones: readonly Zone[]; readonly nodes: NodeInfo[]; readonly places: ReadonlyMap<string, number> }
@@ -61,13 +62,13 @@ function nodesOf({ infos, zones }: Cluster): readonly NodeInfo[] {
   return nodes
 }
 
-/** One node of each zone after the other, so that whoever looks at the first few has seen all zones. */
+/** Interleaves the zones' nodes, so that a search that stops early still covers all zones. */
 function inTurn(zones: readonly Zone[]): readonly string[] {
   const longest = Math.max(0, ...zones.map(({ nodes }) => nodes.length))
   return Array.from({ length: longest }, (_, i) => zones.flatMap(({ nodes }) => nodes[i] ?? [])).flat()
 }
 
-/** A look at the cluster: only until it changes. */
+/** A view of the cache, valid only until the cache changes. */
 export function snapshotOf(cluster: Cluster, list: (source: Source) => readonly ApiObject[]): Snapshot {
   return {
     nodes: nodesOf(cluster),
@@ -79,7 +80,7 @@ export function snapshotOf(cluster: Cluster, list: (source: Source) => readonly 
   }
 }
 
-/** A node came or changed. */
+/** Adds or updates a node. */
 export function setNode(cluster: Cluster, node: Node): void {
   const { name } = node.metadata
   const before = cluster.infos.get(name) ?? emptyNode(name)
@@ -92,7 +93,7 @@ export function setNode(cluster: Cluster, node: Node): void {
   setInfo(cluster, after)
 }
 
-/** A node is gone; Pods that are still on it are kept in mind. */
+/** Removes a node. Its entry is kept while it still has Pods. */
 export function removeNode(cluster: Cluster, name: string): void {
   const info = cluster.infos.get(name)
   if (!info) return
@@ -132,7 +133,7 @@ function withoutName(zones: readonly Zone[], name: string): readonly Zone[] {
   )
 }
 
-/** A Pod is on its node, or has changed there. */
+/** Adds or updates a bound Pod. */
 export function setPod(cluster: Cluster, pod: Pod): void {
   const uid = uidOf(pod)
   place(cluster, pod, pod.spec.nodeName ?? "")
@@ -140,14 +141,14 @@ export function setPod(cluster: Cluster, pod: Pod): void {
   forgetNomination(cluster, uid)
 }
 
-/** The Pod is as good as on that node, until it is seen there or {@link forget forgotten}. */
+/** Counts the Pod on a node until it is seen as bound or {@link forget forgotten}. */
 export function assume(cluster: Cluster, pod: Pod, node: string): void {
   place(cluster, pod, node)
   cluster.assumed.set(uidOf(pod), node)
   forgetNomination(cluster, uidOf(pod))
 }
 
-/** The Pod is not on any node after all, or no longer. */
+/** Removes an assumed or bound Pod. */
 export function forget(cluster: Cluster, uid: string): void {
   lift(cluster, uid)
   cluster.assumed.delete(uid)
@@ -168,7 +169,7 @@ function lift(cluster: Cluster, uid: string): void {
   else cluster.infos.delete(left.name)
 }
 
-/** Room was made for the Pod on a node; "" forgets it. */
+/** Sets the Pod's nominated node. "" clears it. */
 export function nominate(cluster: Cluster, pod: Pod, node: string): void {
   forgetNomination(cluster, uidOf(pod))
   if (!node) return

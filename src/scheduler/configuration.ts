@@ -1,4 +1,4 @@
-// What kube-scheduler reads when it starts. https://kubernetes.io/docs/reference/scheduling/config/
+// Loads kube-scheduler's configuration at startup. https://kubernetes.io/docs/reference/scheduling/config/
 import { goQuote } from "../api/go-text.ts"
 import { parseDuration } from "../base/duration.ts"
 import { listAt, textAt } from "../base/json-path.ts"

@@ -4,7 +4,9 @@ import { reject, type FailedTry, type Plugin, type Profile, type Rejection, type
 import { fitMessage, type Diagnosis } from "./messages.ts"
 import type { NodeInfo } from "./node-info.ts"
 
-/** What a plugin thought of each node that fits, in the order of {@link Decision.feasible}: its own scale, and 0…100. */
+/**
+ * A plugin's scores for the feasible nodes, in the order of {@link Decision.feasible}: raw, and normalized to 0…100.
+ */
 export interface PluginScores {
   readonly plugin: string
   readonly weight: number
@@ -12,45 +14,48 @@ export interface PluginScores {
   readonly scores: readonly number[]
 }
 
-/** One decision with all its reasons: where a Pod goes, or why nowhere. */
+/** The result of a scheduling cycle with all its reasons: the chosen node, or why there is none. */
 export interface Decision {
   readonly node: string | undefined
-  /** Nodes that fit, their scores by plugin, and in sum. No scores where only one fits. */
+  /** The feasible nodes, their scores by plugin, and their totals. There are no scores if only one node is feasible. */
   readonly feasible: readonly string[]
   readonly scores: readonly PluginScores[]
   readonly totals: readonly number[]
-  /** Why the others do not. Nodes that were not looked at are in neither list. */
+  /** Why each other node was rejected. Nodes that were not evaluated are in neither list. */
   readonly rejections: ReadonlyMap<string, Rejection>
-  /** Whose rejections these are: what wakes them wakes the Pod. */
+  /** The plugins that rejected the Pod. The events that they register for requeue it. */
   readonly rejectedBy: readonly string[]
-  /** In Kubernetes' words, where the Pod goes nowhere. */
+  /** The FailedScheduling message, if no node was chosen. */
   readonly message: string
-  /** The node on which room is made, "" to give up one that was nominated before; undefined to leave that as it is. */
+  /** The node nominated by preemption. "" clears an earlier nomination, and undefined leaves it unchanged. */
   readonly nominated: string | undefined
   readonly victims: readonly Pod[]
-  /** Where the next decision begins to look. */
+  /** The node index at which the next cycle starts its search. */
   readonly startIndex: number
 }
 
 export interface Chance {
-  /** A whole number in [0, below) for `purpose`. */
+  /** A random integer in [0, below) from the stream named `purpose`. */
   draw(purpose: string, below: number): number
 }
 
-/** Upstream, the first who could make room looks for what it would have noted, had the decision come to it; with that the whole try ends, in these words. */
+/**
+ * After a PreFilter rejection, upstream's first PostFilter plugin fails to find its cycle state, and the cycle ends
+ * with this error.
+ */
 const notBegun = "not found"
 const noNodes = "no nodes available to schedule pods"
 const feasibleMin = 100
 const percentageMin = 5
 
-/** How many nodes that fit are enough to choose from: all up to 100, then a share that falls from 50 % to 5 %. */
+/** How many feasible nodes to find before stopping: all up to 100 nodes, then a share that falls from 50% to 5%. */
 export function feasibleNodesToFind(nodes: number, percentage = 0): number {
   if (nodes < feasibleMin) return nodes
   const share = percentage || Math.max(percentageMin, 50 - Math.trunc(nodes / 125))
   return Math.max(feasibleMin, Math.trunc((nodes * share) / 100))
 }
 
-/** Decides where a Pod goes. Pure: the same snapshot, start and draws give the same decision. */
+/** Runs a scheduling cycle for a Pod. Pure: the same snapshot, start index and random draws give the same decision. */
 export function decide(profile: Profile, pod: Pod, snapshot: Snapshot, startIndex: number, chance: Chance): Decision {
   const undecided: Decision = {
     node: undefined,
@@ -101,7 +106,9 @@ export function decide(profile: Profile, pod: Pod, snapshot: Snapshot, startInde
   return { ...looked, ...makeRoom(profile, attempt, snapshot, { nodes: all, rejections, ...others }, chance) }
 }
 
-/** The node on which room was made for the Pod: it is likely the only one that fits. */
+/**
+ * The Pod's nominated node, if it passes the filters. It is tried first because it is likely the only one that fits.
+ */
 function nominatedNode(attempt: Attempt, snapshot: Snapshot): NodeInfo | undefined {
   const node = snapshot.node(attempt.pod.status?.nominatedNodeName ?? "")
   return node?.node && !whyNotOn(attempt, node, snapshot) ? node : undefined
@@ -125,7 +132,7 @@ function filterNodes(
   return { fitting, rejections }
 }
 
-/** The best of the nodes that fit; of equals, one by lot. */
+/** Picks the feasible node with the highest score, breaking ties at random. */
 function choose(
   profile: Profile,
   pod: Pod,
@@ -165,7 +172,7 @@ function scoresOf(
   ]
 }
 
-/** Asks the plugins that can make room, until one does; what the others say ends the message. */
+/** Runs the PostFilter plugins until one nominates a node. If none does, their reasons are appended to the message. */
 function makeRoom(
   { plugins }: Profile,
   attempt: Attempt,

@@ -109,8 +109,8 @@ function schedule(cluster: Cluster, pod: Pod, draw = (below: number): number => 
   )
 }
 
-describe("whatever the cluster and its Pods", () => {
-  test("no node gets more than it has, Pods it repels, or one port twice; and what does not fit is refused by every node with a reason", () => {
+describe("for any cluster and Pods", () => {
+  test("no node is overcommitted, gets an intolerant Pod or has a port conflict, and every node gives a reason for an unschedulable Pod", () => {
     fc.assert(
       fc.property(several(nodeArbitrary, 1, 7), several(podArbitrary, 1, 20), (nodes, pods) => {
         const cluster = emptyCluster()
@@ -162,7 +162,7 @@ describe("whatever the cluster and its Pods", () => {
     )
   })
 
-  test("the victims of a preemption matter less, and without them the Pod fits", () => {
+  test("preemption victims have lower priority, and the Pod fits without them", () => {
     fc.assert(
       fc.property(several(nodeArbitrary, 1, 5), several(podArbitrary, 8, 20), (nodes, pods) => {
         const cluster = emptyCluster()
@@ -182,7 +182,7 @@ describe("whatever the cluster and its Pods", () => {
     )
   })
 
-  test("room that was made for a Pod is kept from those that matter less, and only from them", () => {
+  test("a nominated Pod's resources are reserved except against Pods of higher priority", () => {
     fc.assert(
       fc.property(
         several(nodeArbitrary, 1, 3),
@@ -218,7 +218,7 @@ describe("whatever the cluster and its Pods", () => {
     )
   })
 
-  test("the picture that grew change by change is the one that is made anew", () => {
+  test("an incrementally updated cache equals one built from scratch", () => {
     const change = fc.oneof(
       fc.record({
         type: fc.constant("node" as const),
@@ -239,7 +239,7 @@ describe("whatever the cluster and its Pods", () => {
         const cluster = emptyCluster()
         const [nodes, pods] = [new Map<string, Node>(), new Map<string, Pod>()]
         for (const { type, of } of changes) {
-          // The list of nodes is kept from look to look.
+          // Take a snapshot, so that the cached node list is exercised.
           snapshotOf(cluster, () => [])
           if (type === "node") {
             setNode(cluster, of)
@@ -279,6 +279,6 @@ describe("whatever the cluster and its Pods", () => {
   })
 })
 
-/** Nothing of a resource is as good as no word of it. */
+/** Drops zero amounts, which are equivalent to absent ones. */
 const sum = (amounts: Readonly<Record<string, number>>): unknown =>
   Object.fromEntries(Object.entries(amounts).filter(([, amount]) => amount !== 0))

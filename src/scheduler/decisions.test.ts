@@ -36,7 +36,7 @@ function clusterOf(nodes: readonly Node[], placed: readonly Pod[] = []): Cluster
   return cluster
 }
 
-/** What is kept of the decision about a Pod. */
+/** Schedules a Pod and returns the record of the decision. */
 function keptOf(cluster: Cluster, pod: Pod): KeptDecision {
   const decisions = noDecisions()
   keep(
@@ -55,8 +55,8 @@ function keptOf(cluster: Cluster, pod: Pod): KeptDecision {
   return decisions.byPod.get("u") as KeptDecision
 }
 
-describe("of a decision is kept", () => {
-  test("who fits with what each plugin thought of it, and who does not with the reason", () => {
+describe("a decision record", () => {
+  test("has the feasible nodes with each plugin's scores, and the rejected nodes with their reasons", () => {
     const tainted = { taints: [{ key: "db", value: "x", effect: "NoSchedule" }] }
     const { node, feasible, scores, totals, rejections } = keptOf(
       clusterOf([nodeOf("small", "2"), nodeOf("big", "8"), nodeOf("full", "1"), nodeOf("tainted", "8", tainted)]),
@@ -72,7 +72,8 @@ describe("of a decision is kept", () => {
       },
     })
     const fit = scores.find(({ plugin }) => plugin === "NodeResourcesFit")
-    // Least allocated: the mean of what is left of CPU and of memory, of which a container that asks for none counts 200 MiB.
+    // LeastAllocated: the mean of the free shares of CPU and memory. A container without a memory request counts as 200
+    // MiB.
     expect(fit).toMatchObject({ weight: 1, scores: [61, 89] })
     expect(totals).toEqual(
       [0, 1].map((i) => scores.reduce((sum, { weight, scores: each }) => sum + weight * (each[i] ?? 0), 0)),
@@ -80,7 +81,7 @@ describe("of a decision is kept", () => {
     expect(totals[1]).toBeGreaterThan(totals[0] ?? Infinity)
   })
 
-  test("on which node room is made, and who must go for it", () => {
+  test("has the nominated node and the preemption victims", () => {
     const low = deepFreeze({ ...podOf("low", "3"), spec: { ...podOf("low", "3").spec, nodeName: "node-1" } })
     const { node, nominated, victims, message, rejections } = keptOf(
       clusterOf([nodeOf("node-1", "4")], [low]),
@@ -98,7 +99,7 @@ describe("of a decision is kept", () => {
   })
 })
 
-test("whom a Pod does not want near it leaves where that matters less, and nobody else", () => {
+test("preemption evicts only the lower-priority Pod that violates the preemptor's anti-affinity", () => {
   const apart = {
     podAntiAffinity: {
       requiredDuringSchedulingIgnoredDuringExecution: [
@@ -123,7 +124,7 @@ test("whom a Pod does not want near it leaves where that matters less, and nobod
   })
 })
 
-test("a Pod's newest decision takes the place of its last one, and the oldest goes when there are too many", () => {
+test("a Pod's new decision replaces its previous one, and the oldest record is dropped at the limit", () => {
   const decisions = noDecisions()
   const decision = decide(
     defaultProfile,

@@ -3,14 +3,14 @@ import type { Micros } from "../base/time.ts"
 import type { Decision, PluginScores } from "./cycle.ts"
 import type { Rejection } from "./framework.ts"
 
-/** The last decisions, for who asks why: by the Pod's uid, its newest one. */
+/** Recent scheduling decisions, kept for explanations: the latest one for each Pod uid. */
 export interface Decisions {
   readonly byPod: Table<string, KeptDecision>
   readonly order: Table<number, string>
   next: number
 }
 
-/** A decision with all that led to it. */
+/** A scheduling decision with all its scores and rejections. */
 export interface KeptDecision {
   readonly number: number
   readonly at: Micros
@@ -30,13 +30,13 @@ const keptMax = 256
 
 export const noDecisions = (): Decisions => ({ byPod: new Table(), order: new Table(), next: 0 })
 
-/** Keeps a decision in place of the Pod's last one; the oldest goes when there are too many. */
+/** Records a decision in place of the Pod's previous one, and drops the oldest record if there are too many. */
 export function keep(decisions: Decisions, uid: string, pod: string, at: Micros, decision: Decision): void {
   const { node = "", message, nominated = "", victims, feasible, scores, totals, rejections } = decision
   const had = decisions.byPod.get(uid)
   if (had) decisions.order.delete(had.number)
   const number = decisions.next++
-  // The long lists are frozen where they are made; freezing all the way down again would cost more than the decision.
+  // The long lists are frozen where they are built. Deep-freezing them again would cost more than the decision itself.
   const kept: KeptDecision = {
     number,
     at,

@@ -6,7 +6,7 @@ import type { Action, Happening, Plugin, Snapshot } from "./framework.ts"
 
 const same = (a: unknown, b: unknown): boolean => a === b || equalJson((a ?? null) as Json, (b ?? null) as Json)
 
-/** What an update of a node may change for Pods that wait. A heartbeat changes nothing. */
+/** The action types of a node update. A heartbeat has none. */
 export function nodeActions(before: Node, after: Node): readonly Action[] {
   const conditions = ({ status }: Node): unknown => (status?.conditions ?? []).map(({ type, status: is }) => [type, is])
   const found: Action[] = []
@@ -22,7 +22,7 @@ export function nodeActions(before: Node, after: Node): readonly Action[] {
   return found
 }
 
-/** What an update of a Pod may change; "update" where it is none of what plugins ask for. */
+/** The action types of a Pod update; "update" if no specific type applies. */
 export function podActions(before: Pod, after: Pod): readonly Action[] {
   const found: Action[] = []
   if (!same(before.metadata.labels, after.metadata.labels)) found.push("pod labels")
@@ -40,7 +40,7 @@ function shrank(before: Pod, after: Pod): boolean {
   return Object.entries(had).some(([name, amount]) => amount > (has[name] ?? 0))
 }
 
-/** Whether a change may help a Pod that these plugins have rejected. What nobody rejected, any change may help. */
+/** Whether an event may make a Pod schedulable, according to the queueing hints of the plugins that rejected it. */
 export function mayHelp(
   plugins: readonly Plugin[],
   rejectedBy: readonly string[],
@@ -58,7 +58,7 @@ function wakes(
   happening: Exclude<Happening, { on: "anything" }>,
   snapshot: Snapshot,
 ): boolean {
-  // A plugin that does not say what helps is asked again whatever happens.
+  // A plugin without queueing hints requeues its Pods on every event.
   if (!wokenBy) return true
   return wokenBy.some((wake) => {
     if (!wake.actions.includes(happening.action)) return false

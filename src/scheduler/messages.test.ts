@@ -9,7 +9,7 @@ import { defaultProfile } from "./profile.ts"
 
 const dedicated = { key: "dedicated", value: "db", effect: "NoSchedule" }
 
-/** Three nodes of 4 CPUs in three zones; of each, a spec. */
+/** One 4-CPU node for each spec, each in its own zone. The default is three nodes. */
 function clusterOf(specs: readonly object[] = [{}, {}, {}]): Cluster {
   const cluster = emptyCluster()
   specs.forEach((spec, i) => {
@@ -39,7 +39,7 @@ const podOf = (spec: object = {}, requests: object = {}): Pod =>
     status: {},
   }) as unknown as Pod
 
-/** Places the first Pods, and gives what is said of the last. */
+/** Schedules the Pods in order, and returns the FailedScheduling message of the last. */
 function said(cluster: Cluster, ...pods: Pod[]): string {
   let message = ""
   for (const pod of pods) {
@@ -88,12 +88,12 @@ test.each([
     `0/3 nodes are available: 3 Insufficient cpu. ${unhelpful}`,
   ],
   [
-    "more of two things",
+    "too much of two resources",
     said(clusterOf(), podOf({}, { cpu: "100", memory: "1Ti" })),
     `0/3 nodes are available: 3 Insufficient cpu, 3 Insufficient memory. ${unhelpful}`,
   ],
   [
-    "a device that nobody has",
+    "a device that no node has",
     said(clusterOf(), podOf({}, { "nvidia.com/gpu": "1" })),
     `0/3 nodes are available: 3 Insufficient nvidia.com/gpu. ${unhelpful}`,
   ],
@@ -192,7 +192,7 @@ test.each([
   ["no node at all", said(emptyCluster(), podOf()), "no nodes available to schedule pods"],
 ])("%s", (_title, got, want) => expect(got).toBe(want))
 
-test("a note is cut to what an Event holds", () => {
+test("truncates a note to an Event's size limit", () => {
   expect(truncated("x".repeat(1_024))).toHaveLength(1_024)
   expect(truncated("x".repeat(1_025))).toBe(`${"x".repeat(1_020)} ...`)
 })

@@ -1,14 +1,14 @@
 import type { Rejection } from "./framework.ts"
 
-/** What came of looking at all nodes for a Pod that fits nowhere. */
+/** Why a Pod fits on no node. */
 export interface Diagnosis {
   readonly nodes: number
   readonly rejections: ReadonlyMap<string, Rejection>
-  /** Of the nodes that were not looked at, if there is anything to say of them. */
+  /** The rejection that applies to the nodes that were not evaluated, if any. */
   readonly others?: Rejection
-  /** Why no node was looked at. */
+  /** The PreFilter message, if no node was evaluated. */
   readonly beforehand?: string
-  /** What came of trying to make room. */
+  /** The PostFilter message. */
   readonly afterwards?: string
 }
 
@@ -26,7 +26,7 @@ export function fitMessage({ nodes, rejections, others, beforehand, afterwards }
   return `${head}${reasons.length > 0 ? ` ${reasons.join(", ")}.` : ""}${after}`
 }
 
-/** The nodes, of those named, whose rejection is of that code; what is not listed counts as `others`. */
+/** The named nodes whose rejection has this code. Nodes without their own rejection use `others`. */
 export function nodesOfCode(
   names: readonly string[],
   { rejections, others }: Pick<Diagnosis, "rejections" | "others">,
@@ -37,7 +37,7 @@ export function nodesOfCode(
 
 const noteBytesMax = 1_024
 
-/** A note as events hold it at most. */
+/** Truncates a note to an Event's size limit. */
 export function truncated(note: string): string {
   return note.length <= noteBytesMax ? note : `${note.slice(0, noteBytesMax - 4)} ...`
 }

@@ -4,12 +4,12 @@ import { isSidecar, type Pod } from "../api/kinds/core/pod/types.ts"
 import { amountsOf, minus, plus, podRequests, type Amounts } from "../api/rules/pod-requests.ts"
 import { derived } from "../base/memo.ts"
 
-/** A Pod with what the scheduler counts of it. */
+/** A Pod with its precomputed requests and host ports. */
 export interface PodInfo {
   readonly pod: Pod
   readonly uid: string | undefined
   readonly requests: Amounts
-  /** The same, with a guess for containers that ask for nothing: what scores count, so that such Pods spread too. */
+  /** The requests with defaults for containers that have none. Scoring uses these, so that such Pods are spread too. */
   readonly weights: Amounts
   readonly ports: readonly HostPort[]
 }
@@ -20,7 +20,7 @@ export interface HostPort {
   readonly port: number
 }
 
-/** A node with what is on it. Changes make a new one; where the node object is missing, Pods have come before it or stay behind. */
+/** A node with its Pods. Immutable. `node` is undefined if its Pods were seen before the Node, or outlive it. */
 export interface NodeInfo {
   readonly name: string
   readonly node: Node | undefined
@@ -29,14 +29,14 @@ export interface NodeInfo {
   readonly weights: Amounts
   readonly pods: readonly PodInfo[]
   readonly ports: readonly HostPort[]
-  /** Sizes in bytes of the images that lie on the node, by name. */
+  /** The sizes in bytes of the node's images, by name. */
   readonly images: Readonly<Record<string, number>>
 }
 
 /** 0.1 CPU and 200 MiB (upstream: DefaultMilliCPURequest, DefaultMemoryRequest). */
 const assumed: Amounts = { cpu: 100, memory: 200 * 1024 * 1024 }
 
-// Pods are frozen and looked at for each node again: what is counted of them is kept beside them.
+// Pods are frozen and are read again for every node, so their PodInfo is memoized.
 export const podInfo = derived((pod: Pod): PodInfo => {
   const allocated = Boolean(pod.spec.nodeName)
   return deepFreeze({
@@ -48,7 +48,7 @@ export const podInfo = derived((pod: Pod): PodInfo => {
   })
 })
 
-/** Ports that a Pod takes of its node: those of containers that run beside each other. */
+/** The host ports of a Pod's regular containers and sidecars. */
 export function hostPorts({ spec }: Pod): readonly HostPort[] {
   const containers = [...(spec.containers ?? []), ...(spec.initContainers ?? []).filter(isSidecar)]
   return containers.flatMap(({ ports = [] }) =>
@@ -64,7 +64,7 @@ export function hostPorts({ spec }: Pod): readonly HostPort[] {
 
 const anyAddress = "0.0.0.0"
 
-/** Whether two claims on a port of one node exclude each other. */
+/** Whether two host ports on the same node conflict. */
 export const portsConflict = (a: HostPort, b: HostPort): boolean =>
   a.port === b.port && a.protocol === b.protocol && (a.ip === b.ip || a.ip === anyAddress || b.ip === anyAddress)
 
@@ -91,9 +91,9 @@ export function withPod(info: NodeInfo, added: PodInfo): NodeInfo {
   })
 }
 
-/** Without the Pod of that uid; the same where it is not there. */
+/** Removes the Pod with this uid. Returns `info` unchanged if it is not there. */
 export function withoutPod(info: NodeInfo, uid: string): NodeInfo {
-  // Pods change most while they are new.
+  // Search from the end, because the newest Pods change most often.
   const place = info.pods.findLastIndex((each) => each.uid === uid)
   const gone = info.pods[place]
   if (!gone) return info

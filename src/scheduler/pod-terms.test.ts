@@ -10,15 +10,11 @@ const podIn = (namespace: string, spec: object = {}): Pod =>
   ({ metadata: { name: "a", namespace, labels: { app: "db" } }, spec }) as unknown as Pod
 
 it.each([
-  ["its own, where it names none", {}, ["shop"]],
-  ["those that it names", { namespaces: ["data"] }, ["data"]],
-  [
-    "those that it selects, and its own only among them",
-    { namespaceSelector: { matchLabels: { tier: "back" } } },
-    ["data"],
-  ],
-  ["all", { namespaceSelector: {} }, ["shop", "data"]],
-])("a term means Pods of %s", (_, where, meant) => {
+  ["its own namespace by default", {}, ["shop"]],
+  ["the namespaces that it lists", { namespaces: ["data"] }, ["data"]],
+  ["only the namespaces that it selects", { namespaceSelector: { matchLabels: { tier: "back" } } }, ["data"]],
+  ["all namespaces", { namespaceSelector: {} }, ["shop", "data"]],
+])("a term matches Pods in %s", (_, where, meant) => {
   const term = { topologyKey: "zone", labelSelector: { matchLabels: { app: "db" } }, ...where }
   const [near] = termsOf(
     podIn("shop", { affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } }),

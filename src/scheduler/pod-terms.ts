@@ -4,18 +4,18 @@ import { derived } from "../base/memo.ts"
 import type { Snapshot } from "./framework.ts"
 import type { NodeInfo, PodInfo } from "./node-info.ts"
 
-/** One term of a Pod's affinity or anti-affinity to other Pods, made ready. */
+/** A compiled Pod affinity or anti-affinity term. */
 export interface PodTerm {
   readonly topologyKey: string
   /** Undefined selects nothing. */
   readonly selector: LabelSelector | undefined
   readonly namespaces: readonly string[]
-  /** Namespaces by their labels, besides those that are named; undefined selects none. */
+  /** Selects namespaces in addition to the listed ones; undefined selects none. */
   readonly namespaceSelector: LabelSelector | undefined
   readonly weight: number
 }
 
-/** What a Pod asks of the company that it keeps. */
+/** A Pod's required and preferred Pod affinity and anti-affinity terms. */
 export interface PodTerms {
   readonly near: readonly PodTerm[]
   readonly apart: readonly PodTerm[]
@@ -53,7 +53,7 @@ const selectorOf = (object: unknown): LabelSelector | undefined => {
   return read?.ok ? read.value : undefined
 }
 
-/** A term that names no namespaces means the Pod's own. Upstream: newAffinityTerm. */
+/** A term without namespaces or a namespace selector applies to the Pod's own namespace. Upstream: newAffinityTerm. */
 function compileTerm(
   { metadata }: Pod,
   { topologyKey, labelSelector, namespaces = [], namespaceSelector }: Term,
@@ -75,7 +75,6 @@ export type Namespaces = ReadonlyMap<string, Labels>
 export const namespacesIn = (snapshot: Pick<Snapshot, "list">): Namespaces =>
   new Map(snapshot.list("namespaces").map(({ metadata }) => [metadata.name, metadata.labels ?? {}]))
 
-/** Whether a term means that Pod. */
 export function means(
   { selector, namespaces, namespaceSelector }: PodTerm,
   { metadata }: Pod,
@@ -89,12 +88,12 @@ export function means(
   )
 }
 
-/** Whether all terms mean that Pod; none mean nobody. */
+/** Whether all terms match the Pod. An empty list matches nothing. */
 export const allMean = (terms: readonly PodTerm[], pod: Pod, namespaces: Namespaces): boolean =>
   terms.length > 0 && terms.every((term) => means(term, pod, namespaces))
 
-// A node's Pods change only with its NodeInfo: so a decision asks each Pod once.
-/** The Pods of a node that ask anything of their company. */
+// Memoized per NodeInfo, which is replaced whenever the node's Pods change.
+/** The node's Pods that have Pod affinity or anti-affinity. */
 export const particularOn = derived(({ pods }: NodeInfo): readonly PodInfo[] =>
   pods.filter(({ pod }) => termsOf(pod) !== none),
 )

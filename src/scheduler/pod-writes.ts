@@ -8,7 +8,7 @@ import type { Context } from "../sim/types.ts"
 import { asker } from "./asker.ts"
 import type { SchedulerState } from "./scheduler-state.ts"
 
-/** What an answer belongs to. */
+/** Identifies the request that a response belongs to. */
 export type WriteTag =
   | { readonly scheduling: "bind"; readonly uid: string; readonly key: string; readonly node: string }
   | { readonly scheduling: "status" }
@@ -33,7 +33,10 @@ export function tell({ net, client, series, config }: SchedulerState, context: C
 
 const pathOf = ({ metadata: { namespace, name } }: Pod): string => `/api/v1/namespaces/${namespace}/pods/${name}`
 
-/** Says on the Pod why it is not scheduled, and on which node room is made ("" takes that back, undefined leaves it). False where that is said already. */
+/**
+ * Sets the Pod's PodScheduled condition and nominatedNodeName ("" clears it, undefined leaves it). Returns false if
+ * nothing needed to change.
+ */
 export function sayUnscheduled(
   state: SchedulerState,
   context: Context,
@@ -71,19 +74,19 @@ export function sayUnscheduled(
   return true
 }
 
-/** Says where a Pod will go, for which something has to be made ready there first. */
+/** Sets nominatedNodeName on a Pod that must wait for PreBind. */
 export function announce(state: SchedulerState, context: Context, pod: Pod, node: string): void {
   if (pod.status?.nominatedNodeName !== node)
     patchStatus(state, context, pod, { nominatedNodeName: node }, { scheduling: "status" })
 }
 
-/** Takes back that room is made for a Pod. */
+/** Clears a Pod's nominatedNodeName. */
 export function denominate(state: SchedulerState, context: Context, pod: Pod): void {
   if (pod.status?.nominatedNodeName)
     patchStatus(state, context, pod, { nominatedNodeName: null }, { scheduling: "status" })
 }
 
-/** Says on a Pod that it must leave, before it is deleted. False where that is said already. */
+/** Sets the DisruptionTarget condition on a victim before it is deleted. Returns false if it is already set. */
 export function sayDisrupted(
   state: SchedulerState,
   context: Context,

@@ -9,7 +9,10 @@ import type { SchedulerState } from "./scheduler-state.ts"
 
 type VictimTag = Extract<WriteTag, { scheduling: "disrupt" | "evict" }>
 
-/** Makes Pods leave a node for the sake of `preemptor`: it says so on them, deletes them, and tells. Those of less importance who hoped for the node lose it. */
+/**
+ * Preempts the victims on a node: marks each one, deletes it and records an Event. Lower-priority Pods nominated to the
+ * node lose their nomination.
+ */
 export function makeLeave(
   state: SchedulerState,
   context: Context,
@@ -40,8 +43,8 @@ export function makeLeave(
 }
 
 /**
- * An answer about a victim. Gives, when it was the last one, what becomes of the preemptor: it may try again when the room is there,
- * at once where that is so already or something failed.
+ * Handles a response about a victim. After the last one, the preemptor is "released" to retry once the victims are
+ * gone, or retried at once ("again") if they already are or a request failed.
  */
 export function onVictimAnswer(
   state: SchedulerState,
@@ -57,7 +60,8 @@ export function onVictimAnswer(
   }
   if (done) {
     const { preemptor, victim, node } = tag
-    // In 1.36 the event does not refer to the preemptor: its recorder does not know the kind of thing it is handed.
+    // In 1.36 the Event has no reference to the preemptor, because the recorder cannot determine the kind of the object
+    // that it is given.
     tell(state, context, {
       regarding: victim,
       type: "Normal",

@@ -19,7 +19,7 @@ import { volumeBinding } from "./plugins/volume-binding.ts"
 import { volumeRestrictions } from "./plugins/volume-restrictions.ts"
 import { volumeZone } from "./plugins/volume-zone.ts"
 
-/** The plugins of Kubernetes' default profile in its order, as far as there are any. */
+/** The simulated plugins of Kubernetes' default profile, in upstream order. */
 export const defaultProfile: Profile = {
   schedulerName: "default-scheduler",
   plugins: [

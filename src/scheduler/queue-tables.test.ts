@@ -58,7 +58,7 @@ interface Victim {
   readonly pods: readonly { readonly Pod: Pod }[]
 }
 
-// The bits by which Go writes actions.
+// Upstream's ActionType bit values.
 const bits: Readonly<Record<number, Action>> = {
   4: "allocatable",
   8: "node labels",
@@ -126,7 +126,7 @@ function admission(row: { pod: object; node: object; existingPods?: object[] }):
       podOf({ ...pod, spec: { ...(pod as { spec: object }).spec, nodeName: node.metadata.name } }, `e${i}`),
     )
   const snapshot = snapshotOf(cluster, () => [])
-  // As a kubelet looks at what was sent to it: every plugin says what it thinks.
+  // As in kubelet admission, run every plugin instead of stopping at the first rejection.
   return [nodeResourcesFit(), nodeAffinity(), nodeName, nodePorts].flatMap((plugin) => {
     const begun = begin([plugin], podOf(row.pod), snapshot)
     return begun.type === "attempt"
@@ -234,7 +234,7 @@ const checks: Readonly<Record<string, (row: Any, item: Case) => readonly [got: u
   TestUpdateUsedPorts_PodRemove: (row: { pod?: object; ports: Any; want: Any }) => {
     const gone = podInfo(podOf(row.pod))
     const taken = goPorts(row.ports)
-    // Here ports belong to Pods: those that the gone one does not hold are another's.
+    // Here ports belong to Pods, so the ports that the removed Pod does not hold go to a second Pod.
     const left = podInfo(
       podOf(
         {
@@ -299,29 +299,30 @@ const checks: Readonly<Record<string, (row: Any, item: Case) => readonly [got: u
   ],
 }
 
-/** Tests of Go of which there is nothing here, and why. */
+/** Upstream tests that do not apply here, with the reason. */
 const aside: Readonly<Record<string, string>> = {
   TestPodGroupEvaluator_SelectVictimsOnDomain: "groups of Pods are behind a gate that is off",
   TestMoreImportantVictim: "its rows are about groups of Pods",
-  TestCloudEvent_Match: "a kind of event is a word here, and no set of bits with wildcards",
+  TestCloudEvent_Match: "event types are strings here, not bit sets with wildcards",
   Test_SelectHost: "Go sorts nodes by scores and random numbers; here one of the best is drawn",
   Test_As_KMetadata: "a cast of Go's types",
   Test_As_Node: "a cast of Go's types",
   Test_As_Pod: "a cast of Go's types",
 }
 
-// Claims on devices, which raise requests, are behind gates and not simulated; the rows of the table resizeStatus are parts of others.
+// Skips rows about DRA claims that raise requests, which are feature-gated and not simulated, and the resizeStatus
+// table, whose rows are parts of other rows.
 const beside = (item: Case): boolean =>
   item.table !== undefined ||
   /"(enableDRANodeAllocatableResources|nodeAllocatableResourcesDRAEnabled)":true/.test(JSON.stringify(item.value))
 
 describeTable("scheduler-queue-and-messages", (cases) => {
-  test("every test of the table is asked, or has a reason why not", () => {
+  test("every upstream test is either run or skipped with a reason", () => {
     const asked = [...Object.keys(checks), ...Object.keys(aside)].toSorted()
     expect([...new Set(cases.flatMap((item) => item.test ?? []))].toSorted()).toEqual(asked)
   })
 
-  describe("rows of what there is here", () => {
+  describe("rows of the tests that apply", () => {
     for (const [name, check] of Object.entries(checks)) {
       test(name, () => {
         const rows = cases.filter((item) => item.test === name && !beside(item))

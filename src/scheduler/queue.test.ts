@@ -42,13 +42,13 @@ function queueOf(...pods: Pod[]): Queue {
 }
 
 describe("the scheduling queue", () => {
-  test("gives the most important first, and of equals who came first", () => {
+  test("pops the highest priority first, and equal priorities in arrival order", () => {
     const queue = queueOf(pod("a"), pod("b"), pod("vip", 1000), pod("humble", -5))
     expect([1, 2, 3, 4].map(() => takeNext(queue)?.uid)).toEqual(["vip", "a", "b", "humble"])
     expect(takeNext(queue)).toBeUndefined()
   })
 
-  test("a Pod that fits nowhere waits until something helps; then it may jump its back-off where nobody else is in line", () => {
+  test("holds an unschedulable Pod until it is requeued, then skips its back-off if the active queue is empty", () => {
     const queue = queueOf(pod("a"))
     takeNext(queue)
     rejected(queue, "a", ["NodeAffinity"], at(0.2))
@@ -58,7 +58,7 @@ describe("the scheduling queue", () => {
     expect([takeNext(queue)?.uid, takeNext(queue)?.uid]).toEqual(["b", "a"])
   })
 
-  test("after an error nobody jumps: one second, two, four, up to ten", () => {
+  test("never skips the back-off after an error, which doubles from one second up to ten", () => {
     const queue = queueOf(pod("a"))
     const waits: number[] = []
     for (let now = 0, i = 0; i < 6; i++) {
@@ -73,7 +73,7 @@ describe("the scheduling queue", () => {
     expect(waits).toEqual([1, 2, 4, 8, 10, 10])
   })
 
-  test("who is held back is not woken by the flush, and enters when released and helped", () => {
+  test("does not flush a gated Pod, and activates it once it is ungated and requeued", () => {
     const queue = emptyQueue()
     enter(
       queue,
@@ -90,7 +90,7 @@ describe("the scheduling queue", () => {
     expect(takeNext(queue)?.uid).toBe("gated")
   })
 
-  test("after five minutes without help a Pod is tried all the same", () => {
+  test("retries an unschedulable Pod after five minutes even without an event", () => {
     const queue = queueOf(pod("a"))
     takeNext(queue)
     rejected(queue, "a", ["NodeAffinity"], at(2))
@@ -98,7 +98,7 @@ describe("the scheduling queue", () => {
     expect([overdue(queue, at(302)), overdue(queue, at(303))]).toEqual([[], ["a"]])
   })
 
-  test("a Pod that changed its priority changes its place; one that is gone has none", () => {
+  test("reorders a Pod whose priority changed, and drops a deleted one", () => {
     const queue = queueOf(pod("a"), pod("b"), pod("c"))
     refresh(queue, rules, pod("c", 5))
     leave(queue, "a")

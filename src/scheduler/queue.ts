@@ -6,15 +6,15 @@ import type { EventId } from "../sim/types.ts"
 import type { InLine, Rejection } from "./framework.ts"
 
 /**
- * Pods that are to be placed: those in line; those that wait out their back-off; and those that fit nowhere, until something happens
- * that may help, or five minutes are over. The line is empty before a Pod may jump its back-off (but not after an error).
- * Upstream: the scheduling queue of pkg/scheduler/backend/queue.
+ * The Pods waiting to be scheduled: active Pods, Pods in back-off, and unschedulable Pods, which wait for a relevant
+ * event or five minutes. If the active queue is empty, a Pod may skip its back-off, except after an error. Upstream:
+ * the scheduling queue of pkg/scheduler/backend/queue.
  */
 export interface Queue {
   readonly entries: Table<string, Entry>
-  /** Keys that order, to uids. */
+  /** The active queue: uids by sort key. */
   readonly line: Table<string, string>
-  /** Orders those that wait out a back-off, first those that were rejected ("0/…"), then those that met an error ("1/…"). */
+  /** The back-off queue: uids by sort key, rejected Pods ("0/…") before those that hit an error ("1/…"). */
   readonly backoff: Table<string, string>
   readonly unschedulable: Table<string, Micros>
   arrivals: number
@@ -26,20 +26,20 @@ export interface Entry extends InLine {
   readonly key: string
   readonly uid: string
   readonly where: "line" | "backoff" | "unschedulable" | "taken"
-  /** Under which it stands in the line or in the back-off. */
+  /** Its sort key in the active or back-off queue. */
   readonly order: string
-  /** Of two that came in the same instant, who came first. */
+  /** Breaks ties between Pods added at the same time. */
   readonly arrival: number
   readonly attempts: number
   readonly timesRejected: number
-  /** In a row. */
+  /** The number of consecutive errors. */
   readonly errors: number
-  /** When its last attempt was, or when it came. */
+  /** The time of its last attempt, or when it was added. */
   readonly at: Micros
   readonly rejectedBy: readonly string[]
-  /** Who keeps it out of the line. */
+  /** The plugin that keeps it out of the active queue. */
   readonly gatedBy: string
-  /** Why it is in the queue where it is: what happened. */
+  /** The event that moved it to its current queue. */
   readonly trigger: EventId
 }
 
@@ -49,7 +49,7 @@ export interface QueueRules {
 
 const backoffFirst = seconds(1)
 const backoffMax = seconds(10)
-/** Pods stay unschedulable at most so long; looked at each 30 s. */
+/** The longest that a Pod stays unschedulable without a retry. Checked every 30 s. */
 const unschedulableMax = minutes(5)
 export const flushPeriod = seconds(30)
 
@@ -61,7 +61,7 @@ export const emptyQueue = (): Queue => ({
   arrivals: 0,
 })
 
-/** How long a Pod waits after so many failures: doubling from `first`, up to `max`. */
+/** The back-off after this many failures, doubling from `first` up to `max`. */
 export function backoffDuration(failures: number, first = backoffFirst as number, max = backoffMax as number): number {
   if (failures === 0) return 0
   let duration = first
@@ -72,7 +72,9 @@ export function backoffDuration(failures: number, first = backoffFirst as number
   return duration
 }
 
-/** When a Pod's back-off is over: at the full second before it would be, so that Pods of one second go by priority. */
+/**
+ * When a Pod's back-off ends, rounded down to a whole second so that Pods within one second are ordered by priority.
+ */
 export function backoffUntil(
   { at, errors, timesRejected }: Pick<Entry, "at" | "errors" | "timesRejected">,
   first = backoffFirst as number,
@@ -85,7 +87,7 @@ export function backoffUntil(
 
 const second = 1_000_000
 
-/** A new Pod: into the line, or aside where a plugin holds it back. */
+/** Adds a new Pod to the active queue, or to the unschedulable Pods if a plugin gates it. */
 export function enter(
   queue: Queue,
   rules: QueueRules,
@@ -138,7 +140,7 @@ function backOff(queue: Queue, rules: QueueRules, entry: Entry, until: Micros): 
 
 const digits = (n: number): string => String(n).padStart(16, "0")
 
-/** The Pod whose turn it is. It is taken until {@link rejected}, {@link failed} or {@link leave}. */
+/** Pops the next Pod. It stays in flight until {@link markRejected}, {@link markFailed} or {@link removeFromQueue}. */
 export function takeNext(queue: Queue): Entry | undefined {
   const uid = queue.line.first()?.[1] ?? firstBelow(queue.backoff, "1/")
   const entry = uid === undefined ? undefined : queue.entries.get(uid)
@@ -163,14 +165,17 @@ function withdraw(queue: Queue, { where, order, uid }: Entry): void {
   else if (where === "unschedulable") queue.unschedulable.delete(uid)
 }
 
-/** A taken Pod fits nowhere: it waits for something that helps those who rejected it. `gatedBy` keeps it there for a while whatever happens. */
+/**
+ * Marks a popped Pod as unschedulable, until an event that is relevant to the plugins that rejected it. While `gatedBy`
+ * is set, it ignores events.
+ */
 export function rejected(queue: Queue, uid: string, rejectedBy: readonly string[], now: Micros, gatedBy = ""): void {
   const entry = queue.entries.get(uid)
   if (entry)
     setAside(queue, { ...entry, rejectedBy, gatedBy, timesRejected: entry.timesRejected + 1, errors: 0, at: now })
 }
 
-/** A taken Pod met an error, which is why it is tried again after its back-off. */
+/** Puts a popped Pod into back-off after an error. */
 export function failed(queue: Queue, rules: QueueRules, uid: string, now: Micros, trigger: EventId): void {
   const entry = queue.entries.get(uid)
   if (!entry) return
@@ -178,7 +183,6 @@ export function failed(queue: Queue, rules: QueueRules, uid: string, now: Micros
   backOff(queue, rules, again, backoffUntil(again))
 }
 
-/** The Pod is no longer to be placed. */
 export function leave(queue: Queue, uid: string): void {
   const entry = queue.entries.get(uid)
   if (!entry) return
@@ -186,7 +190,7 @@ export function leave(queue: Queue, uid: string): void {
   queue.entries.delete(uid)
 }
 
-/** The Pod has changed: what orders it may have, too. */
+/** Reorders a Pod if its priority has changed. */
 export function refresh(queue: Queue, rules: QueueRules, pod: Pod): void {
   const entry = queue.entries.get(pod.metadata.uid ?? "")
   const priority = pod.spec.priority ?? 0
@@ -198,7 +202,7 @@ export function refresh(queue: Queue, rules: QueueRules, pod: Pod): void {
   else put(queue, { ...entry, priority })
 }
 
-/** Something happened that may help a Pod that fits nowhere: back into the line, or first through its back-off. */
+/** Moves an unschedulable Pod to the active queue, or to the back-off queue if its back-off has not ended. */
 export function wake(queue: Queue, rules: QueueRules, uid: string, now: Micros, trigger: EventId): void {
   const entry = queue.entries.get(uid)
   if (entry?.where !== "unschedulable") return
@@ -209,13 +213,13 @@ export function wake(queue: Queue, rules: QueueRules, uid: string, now: Micros, 
   else standInLine(queue, rules, next)
 }
 
-/** The Pod is no longer held back; it stays where it is until something helps. */
+/** Ungates a Pod. It stays unschedulable until a relevant event. */
 export function release(queue: Queue, uid: string): void {
   const entry = queue.entries.get(uid)
   if (entry) put(queue, { ...entry, gatedBy: "" })
 }
 
-/** Back-offs that are over: into the line. */
+/** Moves Pods whose back-off has ended to the active queue. */
 export function endBackoffs(queue: Queue, rules: QueueRules, now: Micros): void {
   for (const kind of ["0/", "1/"]) {
     for (const uid of queue.backoff.values(kind, `${kind}${digits(now + 1)}`)) {
@@ -226,19 +230,19 @@ export function endBackoffs(queue: Queue, rules: QueueRules, now: Micros): void 
   }
 }
 
-/** When the next back-off ends that nobody may jump. */
+/** When the next error back-off ends. Those cannot be skipped. */
 export function nextBackoff({ backoff }: Queue): Micros | undefined {
   for (const [order] of backoff.entries("1/")) return Number(order.split("/")[1]) as Micros
   return undefined
 }
 
-/** Those that have waited five minutes for help that nothing gave. */
+/** The ungated Pods that have been unschedulable for over five minutes. */
 export const overdue = ({ unschedulable, entries }: Queue, now: Micros): readonly string[] =>
   unschedulable
     .keys()
     .filter((uid) => (unschedulable.get(uid) as number) + unschedulableMax < now && !entries.get(uid)?.gatedBy)
 
-/** When the first of them will have. */
+/** When the next Pod becomes overdue. */
 export function nextOverdue({ unschedulable, entries }: Queue): Micros | undefined {
   let first: number | undefined
   for (const [uid, at] of unschedulable.entries())

@@ -8,7 +8,7 @@ export interface WeighedResource {
   readonly weight: number
 }
 
-/** How much of what is requested makes a node liked. */
+/** How a node's requested resources determine its score. */
 export interface ScoringStrategy {
   readonly type: "LeastAllocated" | "MostAllocated" | "RequestedToCapacityRatio"
   readonly resources: readonly WeighedResource[]
@@ -29,18 +29,20 @@ export const defaultStrategy: ScoringStrategy = {
   ],
 }
 
-/** Of each resource: what would be requested with the Pod, what is without it, and what there is (0: it does not count). */
+/**
+ * For one resource: the total requested with and without the Pod, and the allocatable amount (0 excludes the resource).
+ */
 export interface Allocation {
   readonly withPod: number
   readonly without: number
   readonly allocatable: number
 }
 
-/** What a Pod asks for of the resources that count. */
+/** A Pod's requests for the scored resources. */
 export const requestsFor = (requests: Amounts, resources: readonly WeighedResource[]): readonly number[] =>
   resources.map(({ name }) => requests[name] ?? 0)
 
-/** `used` is what the node's other Pods count for. */
+/** `used` is the total of the node's other Pods. */
 export function allocationOf(
   { allocatable }: NodeInfo,
   requests: readonly number[],
@@ -49,7 +51,7 @@ export function allocationOf(
 ): readonly Allocation[] {
   return resources.map(({ name }, i) => {
     const wanted = requests[i] as number
-    // An extended resource that the Pod does not want says nothing about the node.
+    // Extended resources that the Pod does not request are excluded from the score.
     if (wanted === 0 && (isExtendedResource(name) || isHugePages(name))) return nothing
     const without = used[name] ?? 0
     return { withPod: without + wanted, without, allocatable: allocatable[name] ?? 0 }
@@ -93,7 +95,7 @@ function weighed(
   }
 }
 
-/** A resource that scores nothing does not weigh either. */
+/** A resource with a score of zero is left out of the weighted mean. */
 function ratioScorer(
   resources: readonly WeighedResource[],
   shape: readonly Point[],
@@ -113,7 +115,7 @@ function ratioScorer(
   }
 }
 
-/** A line through points, level before the first and after the last, in whole numbers. */
+/** A piecewise linear function in integer arithmetic, constant before the first point and after the last. */
 export function brokenLinear(points: readonly Point[]): (at: number) => number {
   return (at) => {
     const i = points.findIndex(({ utilization }) => at <= utilization)
@@ -126,7 +128,7 @@ export function brokenLinear(points: readonly Point[]): (at: number) => number {
   }
 }
 
-/** 100 where all resources are used to the same share, less the further the shares lie apart. */
+/** 100 if all resources have the same utilization, and lower the more they differ. */
 export function balance(allocations: readonly Allocation[], used: "withPod" | "without"): number {
   const shares: number[] = []
   for (const allocation of allocations)

@@ -7,7 +7,7 @@ import type { Cluster } from "./cluster.ts"
 import type { Decisions } from "./decisions.ts"
 import type { Queue } from "./queue.ts"
 
-/** The memory of a scheduler that leads; it ends with the process. */
+/** The in-memory state of the leading scheduler. It is lost when the process exits. */
 export type SchedulerState = Candidate<SchedulerConfig> & Scheduling
 
 export interface SchedulerConfig extends CandidateConfig {
@@ -15,25 +15,25 @@ export interface SchedulerConfig extends CandidateConfig {
   readonly schedulerNames?: readonly string[]
 }
 
-/** What it has beside that of any candidate. */
+/** The scheduler's state in addition to leader election. */
 export interface Scheduling {
-  /** Tells of Pods. */
+  /** Records Events about Pods. */
   readonly series: SeriesRecorder
   readonly informers: Readonly<Record<string, Informer>>
   readonly cluster: Cluster
   readonly queue: Queue
   readonly decisions: Decisions
-  /** Pods for which others are being made to leave, by uid. */
+  /** Preemptions in progress, by the preemptor's uid. */
   readonly preemptions: Table<string, Preemption>
-  /** Pods that have a node and are not bound yet, as something has to be made ready for them there; by uid. */
+  /** Assumed Pods that are waiting for PreBind, by uid. */
   readonly preparing: Table<string, Preparing>
-  /** When the caches were whole: decisions begin. */
+  /** Whether the caches have synced, so that scheduling can start. */
   ready: boolean
-  /** From when the next decision can be made: there is one at a time. */
+  /** When the next scheduling cycle can start. Cycles run one at a time. */
   freeAt: Micros
-  /** It is being written on a Pod that it fits nowhere: the next decision waits for the answer. */
+  /** Whether an unschedulable Pod's status update is in flight. The next cycle waits for the response. */
   isReporting: boolean
-  /** The node at which the next decision begins to look. */
+  /** The node index at which the next cycle starts its search. */
   startIndex: number
 }
 

@@ -50,13 +50,17 @@ import { taintToleration } from "./plugins/taint-toleration.ts"
 import { brokenLinear, type Point, type WeighedResource } from "./resource-scores.ts"
 import { builtInDefaults, type Constraint } from "./spread-constraints.ts"
 
-// The volume plugins are in volume-tables.test.ts. GetAvoidPodsFromNode reads an annotation of the past; the stateless rows only say that Go's function leaves its argument alone.
+// The volume plugins are in volume-tables.test.ts. GetAvoidPodsFromNode reads an obsolete annotation, and the stateless
+// rows only check that the Go function does not mutate its argument.
 const others = ["NodeVolumeLimits", "VolumeBinding", "VolumeRestrictions", "VolumeZone"]
 const beside = ["GetAvoidPodsFromNode", "MatchNodeSelectorTermsStateless"]
 const concerns = (item: Case): boolean =>
   !others.includes(item["plugin"] as string) && !beside.includes(item["extensionPoint"] as string) && !isUnsayable(item)
 
-/** Go's tests hand plugins objects of other types, arguments that its configuration refuses, selectors that no server takes, and plugins that fail: here no such call compiles. */
+/**
+ * Rows that cannot be expressed here: objects of the wrong type, invalid plugin arguments or selectors, and plugins
+ * that return errors.
+ */
 const isUnsayable = (item: Case): boolean =>
   item["oldObj"] === "not-a-node" ||
   item["newObj"] === "not-a-node" ||
@@ -194,14 +198,14 @@ function filterResult(item: Case): unknown {
   if ("preFilterNodeNames" in expected) result["preFilterNodeNames"] = before?.type === "go" ? before.nodes : undefined
   if ("note" in expected) result["note"] = expected["note"]
   if (expected.filter && begun.type === "attempt") {
-    // Some rows leave the reasons out.
+    // Some rows omit the reasons.
     const wanted = expected.filter
     result["filter"] = nodes.map(({ metadata }, i) => {
       const rejection = whatIf(begun.attempt, snapshot.node(metadata.name) as never).rejection()
       return rejection && !wanted[i]?.reasons ? { code: rejection.code } : statusOf(rejection)
     })
   }
-  // The same once more, in numbers that only Go's own callers see.
+  // This repeats the result as numbers that only upstream's internal callers use, so it is not compared.
   if ("insufficient" in expected) result["insufficient"] = expected["insufficient"]
   return result
 }
@@ -222,7 +226,7 @@ function scoreResult(item: Case): unknown {
   return { ...result, scores: nodes.map(({ metadata }, i) => ({ node: metadata.name, score: scores[i] })) }
 }
 
-/** Go's tests call one hint function by name. */
+/** Upstream's tests call one queueing hint function by name. */
 function hintResult(item: Case): unknown {
   const { pod, snapshot, plugin } = given(item)
   const onPods = /Pod/.test(item["event"] as string)
@@ -259,7 +263,7 @@ function spreadState(item: Case): unknown {
   const result = plugin.preFilter?.(pod, snapshot)
   if (result?.type !== "go") return { preFilter: { code: "Skip" } }
   const { constraints, domains, least } = result.state as Spread
-  // Kubernetes keeps two paths to the least; ours is the least itself.
+  // Upstream tracks two critical paths; here only the minimum count is kept.
   const critical = (item["expected"] as { state: { CriticalPaths: { MatchNum: number }[][] } }).state.CriticalPaths
   const agree = critical.every(([first], i) => first?.MatchNum === least[i] || domains[i]?.size === 0)
   return {
@@ -311,7 +315,7 @@ function failedTry(item: Case, absent: Rejection["code"] = "Unschedulable"): Fai
     ...unwilling,
   ]
   const begun = begin(plugins, pod, snapshot)
-  if (begun.type !== "attempt") throw new Error("the Pod is refused beforehand")
+  if (begun.type !== "attempt") throw new Error("PreFilter rejected the Pod")
   const statuses = (item["filteredNodesStatuses"] ?? {}) as Record<string, { code: Rejection["code"] }>
   return {
     pod,
@@ -452,15 +456,15 @@ const listFile = new URL("./scheduler-failing.txt", import.meta.url)
 const failing = new Set(readFileSync(listFile, "utf8").split("\n").filter(Boolean))
 
 describeTable("scheduler-cases", (cases) => {
-  test("all cases of these plugins agree but the listed ones, and no listed one does", () => {
+  test("every case matches upstream except the listed failures, and every listed case still fails", () => {
     const concerned = cases.filter(concerns)
     const wrong = concerned.filter((item) => !agrees(item)).map(({ id }) => id)
     if (process.env["UPDATE_SCHEDULER_LIST"]) return writeFileSync(listFile, wrong.map((id) => `${id}\n`).join(""))
     expect(concerned.length).toBeGreaterThan(250)
     expect({
       wrong: wrong.filter((id) => !failing.has(id)),
-      mended: [...failing].filter((id) => !wrong.includes(id)),
-    }).toEqual({ wrong: [], mended: [] })
+      fixed: [...failing].filter((id) => !wrong.includes(id)),
+    }).toEqual({ wrong: [], fixed: [] })
   })
 })
 

@@ -15,8 +15,8 @@ const stateOf = (world: ApiWorld): SchedulerState =>
     .flatMap(({ hosts }) => hosts.flatMap((host) => host?.actors ?? []))
     .find((actor) => actor?.name === "kube-scheduler")?.state as SchedulerState
 
-/** Two nodes of 4 CPUs; Pods that come, go and end while parts of the control plane are killed. */
-test("whoever is killed meanwhile, each Pod is bound once, no node holds too much, and the picture is true in the end", () => {
+/** Two 4-CPU nodes, with Pods that are created, deleted and completed while control plane components are killed. */
+test("despite component crashes, each Pod is bound once, no node is overcommitted, and the cache converges", () => {
   const step = fc.record({
     do: fc.constantFrom("create", "create", "create", "delete", "end", "kill kube-apiserver", "kill kube-scheduler"),
     cpu: fc.integer({ min: 2, max: 4 }),
@@ -75,7 +75,7 @@ test("whoever is killed meanwhile, each Pod is bound once, no node holds too muc
         if (spec.nodeName)
           used[spec.nodeName] = (used[spec.nodeName] ?? 0) + Number(spec.containers[0]?.resources?.requests?.["cpu"])
       expect(Math.max(0, ...Object.values(used))).toBeLessThanOrEqual(4)
-      // Nobody waits who would fit, and nobody is taken for somewhere else.
+      // No pending Pod would fit, and the cache and queue match the API server.
       const { cluster, queue } = stateOf(world)
       expect(cluster.assumed.size).toBe(0)
       expect(cluster.placed.keys()).toEqual(

@@ -20,7 +20,7 @@ const eventsOf = (
 ): readonly { reason: string; note: string; regarding: { name: string }; [field: string]: unknown }[] =>
   (world.object("GET", "/apis/events.k8s.io/v1/namespaces/default/events") as unknown as List<never>).items
 const conditionOf = ({ status }: Pod, type: string) => status.conditions?.find((each) => each.type === type)
-/** What the scheduler has asked for since, but its Lease, as "verb resource name". */
+/** The scheduler's requests since a time, except for its Lease, as "verb resource name". */
 const writes = (world: ApiWorld, since: number): readonly string[] =>
   world.audit
     .filter(
@@ -33,7 +33,7 @@ const writes = (world: ApiWorld, since: number): readonly string[] =>
     )
 
 describe("the scheduler on a real API server", () => {
-  test("binds a Pod to a node, copies where the node is, and says so", () => {
+  test("binds a Pod, copies the node's topology labels to it, and records an Event", () => {
     const world = openScheduler()
     zoned(world)
     addPod(world, "web")
@@ -71,7 +71,7 @@ describe("the scheduler on a real API server", () => {
     expect(kept?.scores.map(({ plugin }) => plugin)).toContain("NodeResourcesFit")
   })
 
-  test("leaves a Pod pending that fits nowhere, in Kubernetes' words, and binds it milliseconds after a node has the label", () => {
+  test("leaves an unschedulable Pod pending with upstream's message, and binds it milliseconds after a node gets the label", () => {
     const world = openScheduler()
     zoned(world)
     addPod(world, "wants", { nodeSelector: { disk: "fast" } })
@@ -94,7 +94,7 @@ describe("the scheduler on a real API server", () => {
     expect(podNamed(world, "wants").spec.nodeName).toBe("node-3")
   })
 
-  test("holds a gated Pod back without a word, until the gate goes", () => {
+  test("holds a gated Pod without Events until its gate is removed", () => {
     const world = openScheduler()
     zoned(world)
     addPod(world, "gated", { schedulingGates: [{ name: "example.com/wait" }] })
@@ -106,7 +106,7 @@ describe("the scheduler on a real API server", () => {
     expect(podNamed(world, "gated").spec.nodeName).toMatch(/^node-/)
   })
 
-  test("says that nothing is there to schedule on, and schedules when a node comes", () => {
+  test("reports that there are no nodes, and schedules once one is added", () => {
     const world = openScheduler()
     addPod(world, "early")
     world.run(0.5)
@@ -116,7 +116,7 @@ describe("the scheduler on a real API server", () => {
     expect(podNamed(world, "early").spec.nodeName).toBe("node-1")
   })
 
-  test("spreads equal Pods, and never more on a node than it has", () => {
+  test("spreads identical Pods and never overcommits a node", () => {
     const world = openScheduler()
     zoned(world)
     for (let i = 0; i < 7; i++) addPod(world, `p${i}`, {}, "1900m")
@@ -132,7 +132,7 @@ describe("the scheduler on a real API server", () => {
     expect(podNamed(world, "p6").spec.nodeName).toBe(nodes[0])
   })
 
-  test("keeps Pods apart that do not want each other on a host, and places the last one when another has gone", () => {
+  test("keeps Pods with anti-affinity on separate hosts, and schedules the last one after another is deleted", () => {
     const world = openScheduler()
     zoned(world)
     const apart = {
@@ -152,7 +152,7 @@ describe("the scheduler on a real API server", () => {
     expect(podNamed(world, "d").spec.nodeName).toBe(places[0])
   })
 
-  test("makes room for who matters more, in the order in which the real one does", () => {
+  test("preempts for a higher-priority Pod, with requests in upstream's order", () => {
     const world = openScheduler()
     zoned(world)
     for (let i = 0; i < 3; i++) addPod(world, `low${i}`, { terminationGracePeriodSeconds: 4 }, "3")
@@ -179,7 +179,7 @@ describe("the scheduler on a real API server", () => {
       regarding: { name: victim.metadata.name },
     })
     const low = victim.metadata.name
-    // Events are written beside all else, and may come a little later.
+    // Events are written asynchronously, and may arrive a little later.
     const did = writes(world, since)
     expect(did.filter((each) => each !== "event")).toEqual([
       "patch pods/status vip",
@@ -187,7 +187,7 @@ describe("the scheduler on a real API server", () => {
       `delete pods ${low}`,
     ])
     expect(did).toHaveLength(5)
-    // As its kubelet does when its containers have ended: a terminal phase frees the place, its object goes later.
+    // Act as the victim's kubelet: a terminal phase frees its resources, and the object is deleted later.
     world.ask(
       "PATCH",
       `${podPath}/${victim.metadata.name}/status`,
@@ -200,7 +200,7 @@ describe("the scheduler on a real API server", () => {
     expect(bound.status.nominatedNodeName).toBeUndefined()
   })
 
-  test("does not preempt where the Pod does not want to", () => {
+  test("does not preempt with preemptionPolicy Never", () => {
     const world = openScheduler()
     addNode(world, "node-1")
     addPod(world, "low", {}, "3")
@@ -213,7 +213,7 @@ describe("the scheduler on a real API server", () => {
     expect(podNamed(world, "low").metadata.deletionTimestamp).toBeUndefined()
   })
 
-  test("has it written on one Pod that it fits nowhere before it tries the next, and waits for no binding", () => {
+  test("waits for an unschedulable Pod's status update before the next Pod, but does not wait for bindings", () => {
     const world = openScheduler()
     addNode(world, "node-1")
     const since = world.world.now
@@ -248,7 +248,7 @@ describe("the scheduler on a real API server", () => {
     ]).toEqual([true, true, false])
   })
 
-  test("stays quiet while nothing happens", () => {
+  test("makes no attempts while nothing changes", () => {
     const world = openScheduler()
     zoned(world)
     addPod(world, "wants", { nodeSelector: { disk: "fast" } })
@@ -271,7 +271,7 @@ describe("the scheduler on a real API server", () => {
     expect(nodesOf(3)).toEqual(nodesOf(3))
   })
 
-  test("goes on from a checkpoint as if nothing had been, bindings in flight and a preemption included", () => {
+  test("resumes identically from a checkpoint, including bindings in flight and a preemption", () => {
     const world = openScheduler()
     zoned(world)
     for (let i = 0; i < 3; i++) addPod(world, `low${i}`, {}, "3")

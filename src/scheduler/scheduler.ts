@@ -8,5 +8,5 @@ export const scheduler = candidate(
   duties,
 )
 
-/** A leader that has not seen everything yet is not ready; one that only stands by is. */
+/** A leader is ready once its caches have synced. A standby is always ready. */
 export const isReady = (state: Candidate): boolean => !state.leads || (state as SchedulerState).ready

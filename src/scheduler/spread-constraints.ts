@@ -16,7 +16,7 @@ import {
 import type { Snapshot, Source } from "./framework.ts"
 import type { NodeInfo } from "./node-info.ts"
 
-/** A topology spread constraint made ready. */
+/** A compiled topology spread constraint. */
 export interface Constraint {
   readonly maxSkew: number
   readonly topologyKey: string
@@ -29,10 +29,10 @@ export interface Constraint {
 
 export type Unsatisfiable = "DoNotSchedule" | "ScheduleAnyway"
 
-/** What spreads Pods that say nothing themselves. */
+/** The default constraints for Pods that have none. */
 export interface SpreadDefaults {
   readonly constraints: readonly ITopologySpreadConstraint[]
-  /** Kubernetes' own, which also count nodes that lack a label. */
+  /** Whether these are Kubernetes' built-in defaults, which also count nodes that lack a topology label. */
   readonly builtIn: boolean
 }
 
@@ -44,7 +44,10 @@ export const builtInDefaults: SpreadDefaults = {
   ],
 }
 
-/** The Pod's constraints of one sort; where it has none at all, the defaults over Pods of the same Service or owner. */
+/**
+ * The Pod's hard or soft constraints. If it has none of either, the defaults apply to the Pods of the same Service or
+ * owner.
+ */
 export function constraintsOf(
   pod: Pod,
   sort: Unsatisfiable,
@@ -96,7 +99,10 @@ const owners: Readonly<Record<string, Source>> = {
   "v1 ReplicationController": "replicationcontrollers",
 }
 
-/** A selector of the Pods that belong with this one: those of the Services that select it, and of its owner. Upstream: helper.DefaultSelector. */
+/**
+ * The selector for default spreading, combined from the Services that select the Pod and from its owner. Upstream:
+ * helper.DefaultSelector.
+ */
 function siblingsOf(pod: Pod, snapshot: Pick<Snapshot, "list">): LabelSelector {
   const namespace = pod.metadata.namespace ?? ""
   const inNamespace = (source: Source): readonly ApiObject[] =>
@@ -121,7 +127,7 @@ const selectorOf = (object: ApiObject): unknown =>
 export const hasAllKeys = (labels: Labels | undefined, constraints: readonly Constraint[]): boolean =>
   constraints.every(({ topologyKey }) => labels?.[topologyKey] !== undefined)
 
-/** Whether a node's Pods count: where the constraint honours it, the Pod must be allowed there. */
+/** Whether a node counts for a constraint, according to its nodeAffinityPolicy and nodeTaintsPolicy. */
 export function counts(
   { honoursAffinity, honoursTaints }: Constraint,
   pod: Pod,
@@ -134,10 +140,11 @@ export function counts(
   )
 }
 
-// A node's counts change only with its Pods, and then it is another NodeInfo: so a decision recounts what has changed, and nothing else.
+// Counts are cached per NodeInfo, which is replaced when the node's Pods change, so a cycle recounts only changed
+// nodes.
 const counted = new WeakMap<NodeInfo, Map<string, number>>()
 
-/** Pods of a namespace on the node that a selector means, without those that are going. */
+/** The number of non-terminating Pods on the node that are in the namespace and match the selector. */
 export function countOn(node: NodeInfo, selector: LabelSelector | undefined, key: string, namespace: string): number {
   if (selector === undefined || node.pods.length === 0) return 0
   let counts = counted.get(node)
@@ -153,6 +160,6 @@ export function countOn(node: NodeInfo, selector: LabelSelector | undefined, key
   return count
 }
 
-/** Under which a node's counts are kept. */
+/** The cache key for a node's counts. */
 export const countKey = ({ selector }: Constraint, namespace: string): string =>
   `${namespace} ${selector ? selectorText(selector) : ""}`

@@ -32,13 +32,13 @@ const spread = {
 
 interface Waking {
   readonly plugin: string
-  /** Of the only node. */
+  /** The spec of the only node. */
   readonly node?: object
   readonly before?: Deed
   readonly pod: object
   readonly cpu?: string
-  /** By what happens: whether it brings the Pod into the line. */
-  readonly deeds: Readonly<Record<string, readonly [Deed, "sleeps" | "is tried" | "is bound"]>>
+  /** Named changes, each with its expected effect on the pending Pod. */
+  readonly deeds: Readonly<Record<string, readonly [Deed, "is not requeued" | "is tried" | "is bound"]>>
 }
 
 const cases: readonly Waking[] = [
@@ -47,7 +47,7 @@ const cases: readonly Waking[] = [
     node: { unschedulable: true },
     pod: {},
     deeds: {
-      "a label": [ofNode({ metadata: { labels: { a: "b" } } }), "sleeps"],
+      "a label": [ofNode({ metadata: { labels: { a: "b" } } }), "is not requeued"],
       "a node is uncordoned": [ofNode({ spec: { unschedulable: null } }), "is bound"],
     },
   },
@@ -55,12 +55,12 @@ const cases: readonly Waking[] = [
     plugin: "NodeAffinity",
     pod: { nodeSelector: { disk: "fast" } },
     deeds: {
-      "another label": [ofNode({ metadata: { labels: { disk: "slow" } } }), "sleeps"],
-      "a taint": [ofNode({ spec: { taints: [taint("a")] } }), "sleeps"],
-      "more room": [ofNode({ status: { allocatable: { cpu: "64" } } }), "sleeps"],
-      "a Pod goes": [gone("other"), "sleeps"],
+      "another label": [ofNode({ metadata: { labels: { disk: "slow" } } }), "is not requeued"],
+      "a taint": [ofNode({ spec: { taints: [taint("a")] } }), "is not requeued"],
+      "more allocatable CPU": [ofNode({ status: { allocatable: { cpu: "64" } } }), "is not requeued"],
+      "a Pod is deleted": [gone("other"), "is not requeued"],
       "the label, but a taint": [ofNode({ metadata: { labels: { disk: "fast" } } }), "is tried"],
-      "the taint goes": [ofNode({ spec: { taints: null } }), "is bound"],
+      "the taint is removed": [ofNode({ spec: { taints: null } }), "is bound"],
     },
     before: (world) => addPod(world, "other"),
   },
@@ -69,8 +69,8 @@ const cases: readonly Waking[] = [
     before: ofNode({ spec: { taints: [taint("a"), taint("b")] } }),
     pod: {},
     deeds: {
-      "a label": [ofNode({ metadata: { labels: { a: "b" } } }), "sleeps"],
-      "one of two taints goes": [ofNode({ spec: { taints: [taint("b")] } }), "sleeps"],
+      "a label": [ofNode({ metadata: { labels: { a: "b" } } }), "is not requeued"],
+      "one of two taints is removed": [ofNode({ spec: { taints: [taint("b")] } }), "is not requeued"],
       "the Pod tolerates the other": [
         merge(`${podPath}/waits`, { spec: { tolerations: [{ key: "b", operator: "Exists" }] } }),
         "is bound",
@@ -82,9 +82,9 @@ const cases: readonly Waking[] = [
     pod: port(80),
     before: (world) => ["a", "b"].forEach((name, i) => addPod(world, name, port(80 + i))),
     deeds: {
-      "a Pod with another port goes": [gone("b"), "sleeps"],
-      "a label": [ofNode({ metadata: { labels: { a: "b" } } }), "sleeps"],
-      "the Pod with the port goes": [gone("a"), "is bound"],
+      "a Pod with another port is deleted": [gone("b"), "is not requeued"],
+      "a label": [ofNode({ metadata: { labels: { a: "b" } } }), "is not requeued"],
+      "the Pod with the port is deleted": [gone("a"), "is bound"],
     },
   },
   {
@@ -93,10 +93,10 @@ const cases: readonly Waking[] = [
     cpu: "3",
     before: (world) => (["3", undefined, "1"] as const).forEach((cpu, i) => addPod(world, `p${i}`, {}, cpu)),
     deeds: {
-      "a label": [ofNode({ metadata: { labels: { a: "b" } } }), "sleeps"],
-      "any Pod goes, even one that asks for nothing": [gone("p1"), "is tried"],
-      "a Pod goes that asks for too little": [gone("p2"), "is tried"],
-      "a Pod goes that asks for enough": [gone("p0"), "is bound"],
+      "a label": [ofNode({ metadata: { labels: { a: "b" } } }), "is not requeued"],
+      "a Pod without requests is deleted": [gone("p1"), "is tried"],
+      "a deleted Pod frees too little": [gone("p2"), "is tried"],
+      "a deleted Pod frees enough": [gone("p0"), "is bound"],
     },
   },
   {
@@ -110,13 +110,13 @@ const cases: readonly Waking[] = [
         merge(`${podPath}/${name}`, { metadata: { labels: { app: "even" } } })(world)
     },
     deeds: {
-      "a Pod of others goes": [gone("third"), "sleeps"],
-      "one of those that are spread goes": [gone("first"), "is bound"],
+      "an unrelated Pod is deleted": [gone("third"), "is not requeued"],
+      "a matching Pod is deleted": [gone("first"), "is bound"],
     },
   },
 ]
 
-describe("what a plugin rejected is woken by what may help it, and by nothing else", () => {
+describe("a rejected Pod is requeued only by events that are relevant to the plugin", () => {
   test.each(cases)("$plugin", ({ plugin, node, before, pod, cpu, deeds }) => {
     const world = openScheduler()
     addNode(world, "node-1", { spec: node ?? {} })
@@ -132,7 +132,9 @@ describe("what a plugin rejected is woken by what may help it, and by nothing el
       deed(world)
       world.run(0.05)
       const bound = podNamed(world, "waits").spec.nodeName !== undefined
-      expect({ [name]: bound ? "is bound" : attempts() > tried ? "is tried" : "sleeps" }).toEqual({ [name]: what })
+      expect({ [name]: bound ? "is bound" : attempts() > tried ? "is tried" : "is not requeued" }).toEqual({
+        [name]: what,
+      })
       world.run(2)
     }
   })

@@ -1,4 +1,4 @@
-// What an upgrade needs to know before it changes anything: the cluster's health and versions.
+// The cluster's health and versions, which an upgrade checks before it changes anything.
 import { listAt, nameOf, textAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { formatRelease, parseRelease, type Release } from "../../base/release.ts"

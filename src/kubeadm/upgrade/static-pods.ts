@@ -26,7 +26,7 @@ const certificatesOf: Readonly<Record<Component, readonly string[]>> = {
   "kube-scheduler": ["scheduler.conf"],
 }
 
-/** etcd reads these only on its first start. Keeping them avoids a restart for nothing. */
+/** etcd reads these only on its first start. Keeping them avoids an unnecessary restart. */
 const membershipFlags = /(?:^ *- --initial-cluster(?:-state)?=.*\n)+/m
 /** A topology may have fewer etcd members than control plane nodes, which kubeadm's configuration cannot express. */
 const etcdServersFlag = /^ *- --etcd-servers=.*\n/m

@@ -11,7 +11,7 @@ export interface Versions {
 
 export interface SkewErrors {
   readonly mandatory: readonly string[]
-  /** Those that `--force` overrides. */
+  /** The errors that `--force` overrides. */
   readonly skippable: readonly string[]
 }
 

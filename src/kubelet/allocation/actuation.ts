@@ -12,7 +12,7 @@ import { callRuntime } from "../kuberuntime/runtime-client.ts"
 import { putWorker, type Worker } from "../pod-workers/state.ts"
 import { tellResize } from "./allocation.ts"
 
-/** Asks the runtime to change the containers that need no restart. The flow gets a Result. */
+/** Asks the runtime to resize the containers that need no restart. The flow resumes with a Result. */
 export function actuateResize(
   state: KubeletState,
   context: Context,

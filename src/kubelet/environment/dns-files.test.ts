@@ -18,16 +18,16 @@ const node = "nameserver 10.0.0.2\n"
 
 describe("/etc/resolv.conf", () => {
   it.each([
-    ["asks the cluster's DNS where nothing is said", {}, cluster],
-    ["asks the machine's where the Pod wants that", { dnsPolicy: "Default" }, node],
-    ["asks the machine's in the machine's own network", { hostNetwork: true }, node],
+    ["uses the cluster DNS by default", {}, cluster],
+    ["uses the node's DNS with dnsPolicy Default", { dnsPolicy: "Default" }, node],
+    ["uses the node's DNS with hostNetwork", { hostNetwork: true }, node],
     [
-      "asks the cluster's there where it is wanted",
+      "uses the cluster DNS with ClusterFirstWithHostNet",
       { hostNetwork: true, dnsPolicy: "ClusterFirstWithHostNet" },
       cluster,
     ],
     [
-      "says only what the Pod says",
+      "contains only dnsConfig with dnsPolicy None",
       {
         dnsPolicy: "None",
         dnsConfig: {
@@ -39,7 +39,7 @@ describe("/etc/resolv.conf", () => {
       "search a.b\nnameserver 1.1.1.1\noptions ndots:2 edns0\n",
     ],
     [
-      "adds what the Pod says",
+      "merges dnsConfig into the defaults",
       {
         dnsConfig: {
           nameservers: ["1.1.1.1", "10.96.0.10"],
@@ -52,7 +52,7 @@ describe("/etc/resolv.conf", () => {
   ])("%s", (_, spec, text) => expect(files(spec)["/etc/resolv.conf"]).toBe(text))
 })
 
-it("/etc/hosts has the Pod's own name and its aliases, /etc/hostname the former", () => {
+it("/etc/hosts has the Pod's hostname and hostAliases, and /etc/hostname has the hostname", () => {
   const own = files({ hostname: "db", hostAliases: [{ ip: "10.1.2.3", hostnames: ["foo.local", "bar.local"] }] })
   expect(own["/etc/hosts"]).toBe(
     "# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n10.244.1.2\tdb\n10.1.2.3\tfoo.local\tbar.local\n",

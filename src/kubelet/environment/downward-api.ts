@@ -4,15 +4,15 @@ import { isQualifiedName } from "../../api/names.ts"
 import { milliValue, wholeValue } from "../../base/quantity.ts"
 import { refusal, success, type Result } from "../../base/result.ts"
 
-/** Where a Pod is, for what its containers ask to be told. */
+/** Runtime facts about a Pod and its node that the downward API can expose. */
 export interface Surroundings {
   readonly hostAddress: string
   readonly podAddress: string
-  /** What the node has for Pods: the limit of a container that has none. */
+  /** The node's allocatable resources, used as the limit of a container that has none. */
   readonly allocatable: Readonly<Record<string, string>>
 }
 
-/** What a path into a Pod says, for its containers. Upstream: podFieldSelectorRuntimeValue, and pkg/fieldpath. */
+/** Resolves a downward API field path against a Pod. Upstream: podFieldSelectorRuntimeValue, and pkg/fieldpath. */
 export function fieldOf(pod: Pod, path: string, { hostAddress, podAddress }: Surroundings): Result<string> {
   switch (path) {
     case "spec.nodeName":
@@ -30,7 +30,7 @@ export function fieldOf(pod: Pod, path: string, { hostAddress, podAddress }: Sur
   }
 }
 
-/** What a path into an object's metadata says. Upstream: ExtractFieldPathAsString. */
+/** Resolves a field path against an object's metadata. Upstream: ExtractFieldPathAsString. */
 export function metadataAt({ metadata }: Pick<Pod, "metadata">, path: string): Result<string> {
   const { labels = {}, annotations = {} } = metadata
   const subscripted = splitSubscript(path)
@@ -51,7 +51,7 @@ export function metadataAt({ metadata }: Pick<Pod, "metadata">, path: string): R
   }
 }
 
-/** "metadata.labels['app']" in its two parts; undefined where it has no subscript. */
+/** Splits "metadata.labels['app']" into path and subscript. Returns undefined if there is no subscript. */
 export function splitSubscript(path: string): { readonly path: string; readonly subscript: string } | undefined {
   const at = path.indexOf("['")
   return at > 0 && path.endsWith("']") && path.length >= at + 4
@@ -73,7 +73,7 @@ function entryOf(
   return success((inLabels ? labels : annotations)[subscript] ?? "")
 }
 
-/** A map in a line for each entry, by key. */
+/** Formats a map as one line per entry, sorted by key. */
 export function formatMap(map: Readonly<Record<string, string>>): string {
   const entries = Object.entries(map).toSorted(([a], [b]) => (a < b ? -1 : 1))
   return entries.map(([key, value]) => `${key}=${goQuote(value)}`).join("\n")
@@ -83,7 +83,7 @@ export type ResourceReference = NonNullable<
   NonNullable<NonNullable<Container["env"]>[number]["valueFrom"]>["resourceFieldRef"]
 >
 
-/** What a container may use or has asked for, in units of the divisor, rounded up. Upstream: ExtractContainerResourceValue. */
+/** A container's request or limit in units of the divisor, rounded up. Upstream: ExtractContainerResourceValue. */
 export function resourceOf(
   { resources }: Pick<Container, "resources">,
   { resource, divisor }: Pick<ResourceReference, "resource" | "divisor">,

@@ -5,7 +5,7 @@ import { environmentOf } from "./environment.ts"
 import { expand, expandAll } from "./expansion.ts"
 import { formatMap, metadataAt, splitSubscript } from "./downward-api.ts"
 
-/** Each runner gives what is so and what is expected. */
+/** Each runner returns the actual and the expected value for a row. */
 const runners: Readonly<
   Record<string, (row: Record<string, never>) => { readonly actual: unknown; readonly expected: unknown }>
 > = {
@@ -78,7 +78,7 @@ describeTable("env-and-fieldpath-expansion", (cases) => {
   })
 })
 
-test("variables that double each other are more than a process may have, and no more than a kubelet can hold", () => {
+test("rejects variables that expand exponentially before they exhaust the kubelet's memory", () => {
   const doubling = Array.from({ length: 60 }, (_, i) => ({
     name: `X${i}`,
     value: i === 0 ? "x" : `$(X${i - 1})$(X${i - 1})`,

@@ -12,15 +12,16 @@ export type Environment = Readonly<Record<string, string>>
 type Variable = NonNullable<Container["env"]>[number]
 type Reference = { readonly name?: string; readonly optional?: boolean }
 
-/** A real container is made, and then not started, as Linux says this. */
+/** Linux's error. A real container is created and then fails to start with it. */
 export const tooLong = refusal("argument list too long")
 
-/** What the runtime gives every container. */
+/** The runtime's default PATH. */
 const usualPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 /**
- * What a container finds in its environment: what it takes from ConfigMaps and Secrets, then its own variables in order, each of
- * which may name those before it, then the Services of its namespace; or why it can't be made. Upstream: makeEnvironmentVariables.
+ * Builds a container's environment, or returns an error: `envFrom` ConfigMaps and Secrets, then `env` in order (each
+ * variable can reference earlier ones), then the Service variables of its namespace. Upstream:
+ * makeEnvironmentVariables.
  */
 export function environmentOf(
   pod: Pod,
@@ -47,7 +48,7 @@ export function environmentOf(
   return success({ PATH: usualPath, HOSTNAME: hostNameOf(pod), ...services, ...own })
 }
 
-/** An object that a container takes from; undefined where it is not there and need not be. */
+/** Looks up a referenced ConfigMap or Secret. The value is undefined if it is optional and missing. */
 function whole(
   object: Sources["object"],
   plural: "configmaps" | "secrets",
@@ -57,7 +58,7 @@ function whole(
   return found.ok && !found.value && !optional ? refusal(missingText(plural, name)) : found
 }
 
-/** The value of a variable that says where it comes from; undefined where that may be absent, and is. */
+/** Resolves a variable's `valueFrom`. The value is undefined if the source is optional and missing. */
 function valueFrom(
   pod: Pod,
   container: Container,

@@ -1,9 +1,12 @@
-/** So many characters of arguments and environment Linux takes at most (ARG_MAX); a few variables that double each other have more. */
+/**
+ * Linux's limit on the size of arguments and environment (ARG_MAX), in characters. A few variables that double each
+ * other exceed it.
+ */
 export const expandedMax = 2 * 1024 * 1024
 
 /**
- * Replaces $(NAME) by what NAME says; $$ is a dollar. What nobody knows stays as it is written. Breaks off behind {@link expandedMax}.
- * Upstream: third_party/forked/golang/expansion.
+ * Replaces $(NAME) with the variable's value, and $$ with $. Unknown references are left as written. Stops once the
+ * result exceeds {@link expandedMax}. Upstream: third_party/forked/golang/expansion.
  */
 export function expand(text: string, known: (name: string) => string | undefined): string {
   let out = ""
@@ -27,7 +30,7 @@ export function expand(text: string, known: (name: string) => string | undefined
   return out
 }
 
-/** The words of a command, with the variables of the container. */
+/** Expands the container's variables in each word of a command. */
 export const expandAll = (
   words: readonly string[] | undefined,
   env: Readonly<Record<string, string>>,

@@ -3,10 +3,13 @@ import type { IService } from "kubernetes-models/v1"
 
 type Service = ApiObject & Pick<IService, "spec">
 
-/** Where every Pod finds the API server. */
+/** The API server's Service, which is exposed to Pods in every namespace. */
 const masterName = "kubernetes"
 
-/** The variables that tell a container of the Services of its namespace, and of the API server in any. Upstream: pkg/kubelet/envvars. */
+/**
+ * The environment variables for the Services in a Pod's namespace, and for the API server's Service. Upstream:
+ * pkg/kubelet/envvars.
+ */
 export function serviceEnvironment(
   services: readonly ApiObject[],
   namespace: string,

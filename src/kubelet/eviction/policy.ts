@@ -1,4 +1,4 @@
-// Which Pod the kubelet evicts, and what it says. Pure. Upstream: pkg/kubelet/eviction/helpers.go.
+// Ranks Pods for eviction and builds the eviction messages. Pure. Upstream: pkg/kubelet/eviction/helpers.go.
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { amountsOf, podRequests } from "../../api/rules/pod-requests.ts"
 import { podTotal } from "../../api/rules/pod-total.ts"
@@ -16,7 +16,7 @@ export interface PodUsage {
 
 export interface Shortage {
   readonly resource: StarvedResource
-  /** As the message prints them. */
+  /** Formatted for the eviction message. */
   readonly threshold: string
   readonly available: string
 }

@@ -89,7 +89,7 @@ const problemsIn = (values: BySignal, check: (signal: string, text: string) => s
       : `unsupported eviction signal ${signal}`,
   )
 
-/** The kubelet keeps percentages as 32-bit numbers, which shows in the quantities of its messages. */
+/** The kubelet stores percentages as 32-bit floats, which affects the quantities in its messages. */
 const amountOf = (text: string): Amount =>
   text.endsWith("%") ? { share: Math.fround(Math.fround(Number(text.slice(0, -1))) / 100) } : { quantity: text }
 

@@ -2,7 +2,7 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { Table } from "../../base/table.ts"
 import { seconds, type Micros } from "../../base/time.ts"
 
-/** How long a key waits, and since when. Frozen. */
+/** The current back-off of a key, and when it was last updated. Frozen. */
 export interface Wait {
   readonly micros: Micros
   readonly updatedAt: Micros
@@ -10,15 +10,15 @@ export interface Wait {
 
 export type Backoffs = Table<string, Wait>
 
-/** How the keys of all restarts of a Pod begin. */
+/** The common prefix of the restart back-off keys of a Pod's containers. */
 export const backoffPlace = ({ metadata: { name, namespace = "", uid = "" } }: Pod): string =>
   `${name}_${namespace}(${uid})/`
 
-/** 10 s, doubling up to 5 minutes; forgotten after twice the longest wait without trouble. */
+/** The back-off starts at 10 s and doubles up to 5 minutes. It resets after twice the maximum without a failure. */
 const first = seconds(10)
 export const backoffMax = seconds(300)
 
-/** Whether something that happened at `since` still keeps the key waiting at `now`; until when. */
+/** When the back-off for a failure at `since` ends; undefined if it has ended by `now`. */
 export function waitsUntil(backoffs: Backoffs, key: string, since: Micros, now: Micros): Micros | undefined {
   const wait = backoffs.get(key)
   if (!wait || hasExpired(wait, since)) return undefined
@@ -26,7 +26,7 @@ export function waitsUntil(backoffs: Backoffs, key: string, since: Micros, now: 
   return now < until ? until : undefined
 }
 
-/** The same for what happens now: a key waits from its last trouble on. */
+/** Like {@link backoffUntilSince}, but measured from the key's last recorded failure. */
 export function waitsNow(backoffs: Backoffs, key: string, now: Micros): Micros | undefined {
   const wait = backoffs.get(key)
   if (!wait || hasExpired(wait, now)) return undefined
@@ -34,7 +34,7 @@ export function waitsNow(backoffs: Backoffs, key: string, now: Micros): Micros |
   return now < until ? until : undefined
 }
 
-/** There was trouble at `now`: the next wait is twice as long, or the first again where the last trouble (as of `since`) is long ago. */
+/** Records a failure at `now` and doubles the back-off. It resets instead if the entry had expired by `since`. */
 export function lengthen(backoffs: Backoffs, key: string, since: Micros, now: Micros): void {
   const wait = backoffs.get(key)
   const micros = !wait || hasExpired(wait, since) ? first : Math.min(backoffMax, wait.micros * 2)

@@ -8,7 +8,7 @@ import { everyContainer } from "./restart-policy.ts"
 const guaranteedAdjust = -997
 const bestEffortAdjust = 1_000
 
-/** What the runtime is asked to apply to a container. Upstream: generateLinuxContainerResources. */
+/** The resource settings that the runtime applies to a container. Upstream: generateLinuxContainerResources. */
 export function appliedResources(pod: Pod, container: Container, nodeMemoryBytes: number): AppliedResources {
   const { requests, limits } = container.resources ?? {}
   // A container without a limit of its own gets the Pod's.

@@ -8,17 +8,18 @@ interface Walk {
   readonly know: Knowledge
   readonly actions: PodActions
   readonly inits: readonly Container[]
-  /** Whether what comes after the container that is looked at has begun before. */
+  /** Whether a container later than the current one has already started. */
   previously: boolean
   hasInitialized: boolean
-  /** Initialisation has failed for good. */
+  /** Initialization has failed permanently. */
   failed: boolean
 }
 
 /**
- * Adds what is to be done about init containers and sidecars: the next one is started when the one before has succeeded (a
- * sidecar: has started), sidecars that ended are started again. True where the Pod is initialised. Looks from the last to the
- * first, because finished init containers may have been cleared away. Upstream: computeInitContainerActions of kuberuntime.
+ * Adds the actions for init containers and sidecars. Each starts once the previous one has succeeded (or, for a
+ * sidecar, started), and sidecars that exited are restarted. Returns whether the Pod is initialized. Iterates from last
+ * to first, because finished init containers may have been removed. Upstream: computeInitContainerActions of
+ * kuberuntime.
  */
 export function initActions(pod: Pod, runtime: RuntimePod, know: Knowledge, actions: PodActions): boolean {
   const inits = pod.spec.initContainers ?? []
@@ -86,7 +87,7 @@ function sidecar(walk: Walk, container: Container, record: RuntimeContainer, ind
   else if (container.livenessProbe && know.liveness(record.id) === "failure") again(failed("liveness"))
 }
 
-/** The container has done its part: the next one's turn, unless that has been before. */
+/** The container has succeeded (or, for a sidecar, started): starts the next one unless it has already started. */
 function begun(walk: Walk, index: number): void {
   if (index === walk.inits.length - 1) walk.hasInitialized = true
   else if (!walk.previously) walk.actions.initToStart.push(index + 1)

@@ -13,10 +13,13 @@ import {
 import { latest, type RuntimePod } from "../../containers/runtime/records.ts"
 import { addResizeActions } from "./resize-actions.ts"
 
-/** Kubernetes hashes name and image: everything else of a running container's spec cannot change. */
+/** Kubernetes hashes only the name and image, because nothing else in a running container's spec can change. */
 export const imageChanged: Knowledge["changed"] = ({ image }, { asked }) => asked !== (image ?? "")
 
-/** Compares a Pod with its runtime state. Pure: the same data give the same actions. Upstream: computePodActions of kuberuntime. */
+/**
+ * Compares a Pod's spec with its runtime state and returns the actions to take. Pure. Upstream: computePodActions of
+ * kuberuntime.
+ */
 export function podActions(
   pod: Pod,
   runtime: RuntimePod,
@@ -58,7 +61,7 @@ function withNewSandbox(pod: Pod, runtime: RuntimePod, actions: PodActions): Pod
     const record = latest(runtime, container.name)
     return record?.state === "exited" && !restartsAfter(container, spec, record.exitCode) ? [] : [i]
   })
-  // All is done, and nothing is to be started: no sandbox is needed for that.
+  // All containers have finished and none will restart, so no sandbox is needed.
   if (toStart.length === 0 && spec.containers.some(({ name }) => latest(runtime, name)))
     return { ...actions, createSandbox: false }
   return (spec.initContainers?.length ?? 0) > 0 ? { ...actions, initToStart: [0] } : { ...actions, toStart }
@@ -77,7 +80,7 @@ function reset({ spec }: Pod, runtime: RuntimePod, actions: PodActions): PodActi
   }
 }
 
-/** Decides about one regular container; true where it is kept as it is. */
+/** Adds the actions for one regular container. Returns true if it keeps running unchanged. */
 function regular(
   pod: Pod,
   runtime: RuntimePod,
@@ -90,7 +93,7 @@ function regular(
   if (record?.state !== "running") {
     if (!isToBeStarted(container, pod, runtime)) return false
     actions.toStart.push(index)
-    // Nobody knows whether it runs: it is ended first, so that there are never two.
+    // The container may still be running. Kill it first, so that there are never two instances.
     if (record?.state === "unknown")
       actions.toKill.push({
         id: record.id,

@@ -8,11 +8,13 @@ export interface Kill {
   readonly reason: "" | "StartupProbe" | "LivenessProbe" | "Unknown"
 }
 
-/** What is to be done so that the runtime has what the Pod asks for. Numbers are places in the spec's lists. */
+/**
+ * The actions that bring the runtime in line with the Pod's spec. Numbers are indexes into the spec's container lists.
+ */
 export interface PodActions {
   killPod: boolean
   createSandbox: boolean
-  /** The present sandbox, or empty. */
+  /** The ID of the current sandbox, or empty. */
   sandboxId: string
   attempt: number
   initToStart: number[]
@@ -21,15 +23,15 @@ export interface PodActions {
   toKill: Kill[]
   /** Running containers get new requests or limits. */
   resize?: true
-  /** Instances that are removed because the whole Pod goes back to its beginning; those that triggered it last. */
+  /** Instances to remove for RestartAllContainers. Those that triggered it come last. */
   toReset: { readonly id: string; readonly container: Container; readonly kill: boolean }[]
 }
 
-/** What the decision needs to know beside the Pod and the runtime. */
+/** The inputs to `podActions` other than the Pod and its runtime state. */
 export interface Knowledge {
-  /** What the probes of an instance have found: undefined while they have not found anything. */
+  /** The probe results of a container instance; undefined until there is a result. */
   readonly liveness: (id: string) => "success" | "failure" | undefined
   readonly startup: (id: string) => "success" | "failure" | undefined
-  /** Whether the instance is not what its Pod asks for now. */
+  /** Whether the instance differs from the container's current spec. */
   readonly changed: (container: Container, record: RuntimeContainer) => boolean
 }

@@ -26,13 +26,13 @@ const cases: readonly {
   readonly running: object
 }[] = [
   {
-    name: "a Pod that asks for nothing has nothing",
+    name: "are empty for a Pod without requests or limits",
     spec: { containers: [container("a")] },
     waiting: { resources: {} },
     running: { resources: {} },
   },
   {
-    name: "containers add up, and only CPU and memory are seen in the control group",
+    name: "sum the containers, and the cgroup reports only CPU and memory",
     spec: {
       containers: [
         container("a", { cpu: "1500m", memory: "64Mi" }),
@@ -49,7 +49,7 @@ const cases: readonly {
     },
   },
   {
-    name: "a limit that not every container has is none of the control group",
+    name: "omit a cgroup limit unless every container has that limit",
     spec: {
       containers: [
         container("a", { cpu: "1" }, { cpu: "1", memory: "1Gi" }),
@@ -63,7 +63,7 @@ const cases: readonly {
     running: { allocatedResources: { cpu: "2" }, resources: { requests: { cpu: "2" }, limits: { cpu: "3" } } },
   },
   {
-    name: "what the Pod asks for as a whole counts in the place of its containers, and overhead is added",
+    name: "use the Pod's own resources instead of its containers', and add the overhead",
     spec: {
       containers: [container("a", { cpu: "1" })],
       resources: { requests: { cpu: "3" } },
@@ -79,14 +79,14 @@ const cases: readonly {
     },
   },
   {
-    name: "two thousandths of a CPU weigh as much as none",
+    name: "treat a CPU request of 2m as none",
     spec: { containers: [container("a", { cpu: "2m" })] },
     waiting: { allocatedResources: { cpu: "2m" }, resources: { requests: { cpu: "2m" } } },
     running: { allocatedResources: { cpu: "2m" }, resources: {} },
   },
 ]
 
-describe("a kubelet tells what a Pod was given and has", () => {
+describe("Pod-level resources in the status", () => {
   for (const { name, spec, waiting, running } of cases)
     test(name, () => {
       expect(podResources(pod("Pending", spec))).toEqual(waiting)

@@ -5,12 +5,12 @@ import type { ResourceList } from "../../api/rules/resources.ts"
 
 type Lists = NonNullable<PodStatus["resources"]>
 
-/** As few thousandths of a CPU weigh no less than none. */
+/** A CPU request up to this many millicores gets the same cgroup weight as no request. */
 const leastMilliCpu = 2
 
 /**
- * What a Pod was given as a whole, and what it has: until it runs the sums of its containers, then what its control group says of CPU
- * and memory. Upstream: convertToAPIPodLevelResourcesStatus. What a control group rounds away is not simulated.
+ * A Pod's allocated and actual resources. Until it runs, these are the sums over its containers; after that, CPU and
+ * memory come from its cgroup. Upstream: convertToAPIPodLevelResourcesStatus. The cgroup's rounding is not simulated.
  */
 export function podResources({ spec, status }: Pod): Pick<PodStatus, "allocatedResources" | "resources"> {
   const [requests, limits] = [podTotal(spec, "requests"), podTotal(spec, "limits")]
@@ -21,7 +21,7 @@ export function podResources({ spec, status }: Pod): Pick<PodStatus, "allocatedR
   return { ...(isEmpty(requests) ? {} : { allocatedResources: requests }), resources }
 }
 
-/** A control group has a limit only where each container has one. */
+/** The Pod's cgroup has a limit only if the Pod or every container has one. */
 function grouped(spec: PodSpec, requests: ResourceList, limits: ResourceList): Lists {
   const cpu = requests["cpu"] !== undefined && milliValue(requests["cpu"]) > leastMilliCpu
   const isLimited = (name: string): boolean =>

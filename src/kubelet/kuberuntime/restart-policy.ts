@@ -15,7 +15,7 @@ export const everyContainer = (spec: PodSpec): readonly Container[] => [
 
 export const isHostNetwork = ({ spec }: Pod): boolean => spec.hostNetwork ?? false
 
-/** The first rule of the container that speaks of this exit code; see KEP-5307, "Container Restart Rules". */
+/** The container's first restart rule that matches this exit code. See KEP-5307, "Container Restart Rules". */
 function ruleFor(container: Container, exitCode: number): Rule | undefined {
   return container.restartPolicyRules?.find(({ exitCodes }) => {
     const codes = exitCodes as ExitCodes | undefined
@@ -24,7 +24,9 @@ function ruleFor(container: Container, exitCode: number): Rule | undefined {
   })
 }
 
-/** Whether a container that ended with this code is started again: by its own rules and policy, else by the Pod's. */
+/**
+ * Whether a container that exited with this code is restarted. Its own rules and policy take precedence over the Pod's.
+ */
 export function restartsAfter(container: Container, spec: PodSpec, exitCode: number): boolean {
   const rule = ruleFor(container, exitCode)
   if (rule) return rule.action === "Restart" || rule.action === "RestartAllContainers"
@@ -32,7 +34,10 @@ export function restartsAfter(container: Container, spec: PodSpec, exitCode: num
   return policy === "Always" || (policy === "OnFailure" && exitCode !== 0)
 }
 
-/** Whether any end of the Pod's containers can lead to another start; sidecars do not count, as they end with the others. */
+/**
+ * Whether any of the Pod's containers can be restarted after exiting. Sidecars do not count, because they stop with the
+ * others.
+ */
 export const mayRestart = (spec: PodSpec): boolean =>
   (spec.restartPolicy ?? "Always") !== "Never" ||
   everyContainer(spec).some(
@@ -42,7 +47,10 @@ export const mayRestart = (spec: PodSpec): boolean =>
 const restartsItself = ({ restartPolicy, restartPolicyRules }: Container): boolean =>
   (restartPolicy !== undefined && restartPolicy !== "Never") || (restartPolicyRules?.length ?? 0) > 0
 
-/** Whether the container is to be started (again): never while its Pod is deleted, always where it has not run yet. */
+/**
+ * Whether the container should be started or restarted: never while its Pod is being deleted, and always if it has not
+ * run yet.
+ */
 export function isToBeStarted(container: Container, pod: Pod, runtime: RuntimePod): boolean {
   if (pod.metadata.deletionTimestamp !== undefined) return false
   const record = latest(runtime, container.name)
@@ -52,14 +60,17 @@ export function isToBeStarted(container: Container, pod: Pod, runtime: RuntimePo
   return restartsAfter(container, pod.spec, record.exitCode)
 }
 
-/** What a container that is taken back to the Pod's beginning says until it starts again. */
+/** The waiting reason of a container during RestartAllContainers. */
 export const restartingAll = "RestartingAllContainers"
 
-/** Whether an exit of this container with this code takes the whole Pod back to its beginning. */
+/** Whether this exit code triggers RestartAllContainers. */
 export const restartsAll = (container: Container, exitCode: number): boolean =>
   ruleFor(container, exitCode)?.action === "RestartAllContainers"
 
-/** Whether the Pod is on its way back to its beginning: it says so itself, or a container has ended that asks for it. */
+/**
+ * Whether all of the Pod's containers are being restarted: its condition is set, or a container's exit has triggered
+ * the rule.
+ */
 export function allContainersRestart(
   { spec }: Pod,
   runtime: RuntimePod | undefined,
@@ -76,7 +87,7 @@ export function allContainersRestart(
   })
 }
 
-/** Whether a regular container has been started according to the Pod's status: then it has been initialised. */
+/** Whether the Pod's status shows that a regular container has started, which implies that the Pod is initialized. */
 export function anyRegularStarted(
   spec: PodSpec,
   statuses: readonly { readonly name: string; readonly state?: object; readonly lastState?: object }[],

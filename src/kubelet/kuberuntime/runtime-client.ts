@@ -10,13 +10,19 @@ import { connectionError, deadlineExceeded, dialError } from "../../containers/r
 import { kubeletRuntime } from "../../containers/runtime/records.ts"
 import { criSockets, type RuntimeAnswer, type RuntimeAsk, type RuntimeCall } from "../../containers/runtime/cri.ts"
 
-/** The kubelet asks so often how its runtime is, and takes it to be down when it has not heard for so long. Upstream: updateRuntimeUp, maxWaitForContainerRuntime. */
+/**
+ * The interval between runtime health checks, and the timeout after which the runtime counts as down. Upstream:
+ * updateRuntimeUp, maxWaitForContainerRuntime.
+ */
 const askPeriod = seconds(5)
 const patience = seconds(30)
-/** It lists what runs each second (PLEG), and says so when it could not for so long. Upstream: relistThreshold. */
+/**
+ * The PLEG relists containers every second, and is unhealthy once relisting has failed for the threshold. Upstream:
+ * relistThreshold.
+ */
 const listPeriod = seconds(1)
 const listPatience = minutes(3)
-/** How long a call may take, pulls aside (runtimeRequestTimeout). */
+/** The timeout of runtime calls other than image pulls (runtimeRequestTimeout). */
 const callPatience = minutes(2)
 
 const brokenCall = "rpc error: code = Unavailable desc = error reading from server: EOF"
@@ -38,19 +44,19 @@ export const newRuntimeLink = (origin: Micros): RuntimeLink => ({
 
 const versionTag = "version"
 
-/** A kubelet that starts asks first whether its runtime is there: without one it ends, and is started again. */
+/** Checks for the runtime at startup. Without one, the kubelet exits and is restarted. */
 export function findRuntime(context: Context): void {
   tellRuntime(context, { type: "cri/Version" }, versionTag)
   context.timer("kubelet/begin", (context.now + callPatience) as Micros, { type: "kubelet/no runtime" })
 }
 
-/** Whether that was answered, or refused. */
+/** Whether this is the response to the Version call, or its refusal. */
 export const isVersion = (body: Body): boolean => "tag" in body && body.tag === versionTag
 
 const tagStart = "cri/"
 export const isRuntimeTag = (tag: string): boolean => tag.startsWith(tagStart)
 
-/** Asks the runtime for something that takes so long; the flow hears what came of it, a {@link Result}. */
+/** Makes a runtime call that takes `micros`. The flow resumes with a {@link Result}. */
 export function callRuntime(
   { runtime }: KubeletState,
   context: Context,
@@ -64,7 +70,7 @@ export function callRuntime(
   return "later"
 }
 
-/** The same where no flow waits. */
+/** Makes a runtime call that no flow waits for. */
 export function tellRuntime(context: Context, ask: RuntimeAsk, tag = "", micros?: Micros): void {
   const call: RuntimeCall = { ...ask, binding: criSockets[kubeletRuntime(context.disk)], from: context.self, tag }
   askLocally(context, call, micros)
@@ -72,24 +78,24 @@ export function tellRuntime(context: Context, ask: RuntimeAsk, tag = "", micros?
 
 const stopStart = "stop/"
 
-/** Has containers told to end, or ended. Their flow waits for their ends; see {@link stopRefused}. */
+/** Has the runtime signal or kill containers. The flow waits for them to exit; see {@link stopRefused}. */
 export const stopByRuntime = (
   context: Context,
   flow: number,
   stop: Omit<Extract<RuntimeAsk, { type: "cri/StopContainer" }>, "type">,
 ): void => tellRuntime(context, { type: "cri/StopContainer", ...stop }, `${stopStart}${flow}`)
 
-/** The flow that waits in vain for containers to end, as there was no runtime to tell them so. */
+/** For a StopContainer call that no runtime accepted, the flow that is waiting for the containers to exit. */
 export const stopRefused = (tag: string): number | undefined =>
   tag.startsWith(stopStart) ? Number(tag.slice(stopStart.length)) : undefined
 
-/** What a flow is told. */
+/** The result of a runtime call, and the flow to resume with it. */
 export interface Told {
   readonly flow: number
   readonly result: Result<unknown>
 }
 
-/** The runtime has answered, or nobody was there to do so; undefined where nobody waits for that any more. */
+/** Completes a call that the runtime answered or refused. Returns undefined if no flow is waiting for it any more. */
 export function hearRuntime(
   { runtime }: KubeletState,
   { tag, result }: Pick<RuntimeAnswer, "tag" | "result">,
@@ -100,7 +106,7 @@ export function hearRuntime(
   return { flow, result }
 }
 
-/** The runtime has ended, or does not answer: gives the flows whose calls have failed with that. */
+/** Records that the runtime has exited or hangs. Returns the calls that fail as a result. */
 export function loseRuntime({ runtime }: KubeletState, context: Context, how: "ended" | "hung"): readonly Told[] {
   runtime.lostAt ??= context.now
   context.cancel("runtime/back")
@@ -109,7 +115,7 @@ export function loseRuntime({ runtime }: KubeletState, context: Context, how: "e
   return []
 }
 
-/** Calls to a runtime that hangs take too long. */
+/** Times out the calls to a hung runtime. */
 export const callsLate = ({ runtime }: KubeletState): readonly Told[] => failCalls(runtime, deadlineExceeded)
 
 function failCalls({ calls }: RuntimeLink, error: string): readonly Told[] {
@@ -118,7 +124,10 @@ function failCalls({ calls }: RuntimeLink, error: string): readonly Told[] {
   return told
 }
 
-/** The runtime answers again: the kubelet sees it when it next lists what runs or, where it had given it up, when it next asks how it is. */
+/**
+ * The runtime responds again. The kubelet notices at the next relist or, if it had marked the runtime as down, at the
+ * next health check.
+ */
 export function runtimeReturns({ runtime, pods }: KubeletState, context: Context): void {
   context.cancel("runtime/late")
   if (runtime.lostAt === undefined) return
@@ -131,11 +140,14 @@ export function runtimeReturns({ runtime, pods }: KubeletState, context: Context
 const lastOnGrid = (origin: Micros, period: Micros, at: Micros): Micros =>
   (nextOnGrid(origin, period, at) - period) as Micros
 
-/** Whether the kubelet has given its runtime up: then it does nothing for any Pod. */
+/** Whether the kubelet considers the runtime down. It then syncs no Pods. */
 export const isDown = ({ lostAt, origin }: RuntimeLink, now: Micros): boolean =>
   lostAt !== undefined && now >= lastOnGrid(origin, askPeriod, lostAt) + patience
 
-/** Whether a Pod must wait for the runtime: until the kubelet gives it up, each has one more turn with what was seen of it last. */
+/**
+ * Whether a Pod's sync must wait for the runtime. Until the runtime counts as down, each Pod gets one more sync with
+ * its last known state.
+ */
 export function isHeldUp({ runtime, pods }: KubeletState, now: Micros, turnedAt: Micros | undefined): boolean {
   const { lostAt } = runtime
   return (
@@ -144,7 +156,7 @@ export function isHeldUp({ runtime, pods }: KubeletState, now: Micros, turnedAt:
   )
 }
 
-/** Why the node is not ready, as far as that is its runtime's fault. Upstream: runtimeErrors. */
+/** The runtime's reasons for the node not being ready. Upstream: runtimeErrors. */
 export function runtimeErrors({ runtime, pods }: KubeletState, now: Micros): readonly string[] {
   const { lostAt } = runtime
   if (lostAt === undefined) return []

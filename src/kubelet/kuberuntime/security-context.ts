@@ -5,7 +5,7 @@ import { lastWordsOf } from "../../containers/runtime/termination-message.ts"
 import type { SecurityRequest } from "../../containers/security.ts"
 import { dottedSysctl } from "../../containers/sysctls.ts"
 
-/** The container's security context over the Pod's. Upstream: determineEffectiveSecurityContext. */
+/** Merges the container's security context over the Pod's. Upstream: determineEffectiveSecurityContext. */
 export function securityRequestOf({ spec }: Pod, container: Container): SecurityRequest {
   const [pod = {}, own = {}] = [spec.securityContext, container.securityContext] as const
   const runAsUser = own.runAsUser ?? pod.runAsUser

@@ -14,7 +14,7 @@ interface Started {
   readonly failure: SyncFailure | undefined
 }
 
-/** Starts the containers that are to be started, one after another: ephemeral ones, init containers, then the others. */
+/** Starts the planned containers one at a time: ephemeral containers, init containers, then regular containers. */
 export function* startContainers({ pod, actions }: View, delays: Delays): Turn<Started> {
   const { spec } = pod
   const view = (container: Container | undefined, list: string): Starting => ({
@@ -35,7 +35,7 @@ export function* startContainers({ pod, actions }: View, delays: Delays): Turn<S
   for (const i of actions.initToStart) {
     const container = spec.initContainers?.[i]
     const ok = note(yield* startOne(view(container, "initContainers"), delays))
-    // A container that comes before others holds them up; a sidecar that is started again does not.
+    // An init container that fails to start blocks the later ones. A restarting sidecar does not.
     if (!ok && container?.restartPolicy !== "Always") return { changed, failure }
   }
   for (const i of actions.toStart) note(yield* startOne(view(spec.containers[i], "containers"), delays))
@@ -44,7 +44,7 @@ export function* startContainers({ pod, actions }: View, delays: Delays): Turn<S
 
 type Outcome = "started" | SyncFailure
 
-/** Of several failures the one that is tried again first counts. */
+/** Of two failures, picks the one that decides the retry: a back-off wins, and of two back-offs the shorter. */
 function worse(before: SyncFailure | undefined, next: SyncFailure): SyncFailure {
   if (before?.type === "backoff" && next.type === "backoff") return before.leftMicros <= next.leftMicros ? before : next
   return before?.type === "backoff" ? before : next
@@ -53,7 +53,7 @@ function worse(before: SyncFailure | undefined, next: SyncFailure): SyncFailure 
 interface Starting {
   readonly pod: Pod
   readonly container: Container
-  /** How events name it. */
+  /** The container's fieldPath in Events. */
   readonly path: string
 }
 
@@ -92,14 +92,17 @@ function* startOne(starting: Starting, delays: Delays): Turn<Outcome> {
   return "started"
 }
 
-/** The container can't be made or started: its status says why, until it is tried again. */
+/** Reports a failure to create or start the container. Its status shows the reason until the next attempt. */
 function* failed({ container, path }: Starting, reason: string, message: string): Turn<Outcome> {
   yield* ask({ type: "failure", container: container.name, reason, message })
   yield* ask({ type: "event", kind: "Warning", reason: "Failed", message: `Error: ${message}`, container: path })
   return { type: "error" }
 }
 
-/** What a container does as soon as it runs: before that is over it does not count as running, and no other one is started. False where it has failed, which ends the container. */
+/**
+ * Runs the postStart hook. Until it finishes, the container does not count as running and no other container starts. If
+ * it fails, kills the container and returns false.
+ */
 function* firstAct({ pod, container, path }: Starting, id: string, delays: Delays): Turn<boolean> {
   const handler = container.lifecycle?.postStart
   const [failure] = handler
@@ -134,7 +137,7 @@ function* ensureVolumeImages(starting: Starting): Turn<boolean> {
   return true
 }
 
-/** Has the image on the node; gives its full name, or undefined where it can't be had now. Upstream: EnsureImageExists. */
+/** Pulls the image if needed. Returns its full name, or undefined if it is unavailable. Upstream: EnsureImageExists. */
 function* ensureImage({ container, path }: Starting, source: ImageSource): Turn<string | undefined> {
   const asked = source.image ?? ""
   const event = (kind: "Normal" | "Warning", reason: string, message: string): Turn<unknown> =>

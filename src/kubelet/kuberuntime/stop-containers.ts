@@ -10,7 +10,7 @@ import { everyContainer } from "./restart-policy.ts"
 import type { SyncFailure } from "../pod-workers/resync.ts"
 import type { RuntimePod } from "../../containers/runtime/records.ts"
 
-/** The turn for a Pod that is to end: its containers are ended, and what became of them is said. Upstream: SyncTerminatingPod. */
+/** Syncs a terminating Pod: stops its containers and reports their final status. Upstream: SyncTerminatingPod. */
 export function* endPod({ delays, graceSeconds }: { readonly delays: Delays; readonly graceSeconds: number }): Turn {
   yield* ask({ type: "status", ended: true })
   yield* ask({ type: "end probes" })
@@ -22,7 +22,6 @@ export function* endPod({ delays, graceSeconds }: { readonly delays: Delays; rea
   return { changed: false, ended: true, failure: undefined }
 }
 
-/** Ends what the containers of the Pod shared. */
 function* stopSandbox(): Turn<SyncFailure | undefined> {
   const stopped = yield* ask<Result<null>>({ type: "stop sandbox" })
   if (stopped.ok) return undefined
@@ -35,14 +34,19 @@ function* stopSandbox(): Turn<SyncFailure | undefined> {
   return { type: "error" }
 }
 
-/** The turn after that: nothing of the Pod runs any more, and its last words are said. Upstream: SyncTerminatedPod. */
+/**
+ * Syncs a Pod whose containers have all stopped: removes its volumes and reports its final status. Upstream:
+ * SyncTerminatedPod.
+ */
 export function* cleanPod(): Turn {
   yield* ask({ type: "remove volumes" })
   yield* ask({ type: "last words" })
   return settledTurn
 }
 
-/** Ends all containers of a Pod: the regular ones together, then the sidecars, the last first, all within one grace. */
+/**
+ * Stops all of a Pod's containers within one grace period: regular containers together, then sidecars in reverse order.
+ */
 export function* stopContainers(pod: Pod, runtime: RuntimePod, delays: Delays, graceSeconds?: number): Turn<void> {
   const ephemeral = (pod.spec.ephemeralContainers ?? []) as readonly Container[]
   const running = [...everyContainer(pod.spec), ...ephemeral].flatMap((container) => {
@@ -65,12 +69,15 @@ export function* stopContainers(pod: Pod, runtime: RuntimePod, delays: Delays, g
   }
 }
 
-/** Ends one container, for a reason of its own. */
+/** Stops a single container. */
 export function* stopContainer(pod: Pod, kill: Kill, delays: Delays): Turn<void> {
   yield* stopGroup([kill], seconds(killGraceSeconds(pod, kill)), delays)
 }
 
-/** Tells processes to end, those with a last act of their own after it, and ends those that have not when their grace is over. */
+/**
+ * Signals the containers to stop, each after its preStop hook, and kills those still running when the grace period
+ * expires.
+ */
 function* stopGroup(kills: readonly Kill[], graceMicros: Micros, delays: Delays): Turn<void> {
   const began = yield* ask<Micros>({ type: "now" })
   for (const { container, message } of kills)
@@ -95,13 +102,13 @@ function* stopGroup(kills: readonly Kill[], graceMicros: Micros, delays: Delays)
   if (rest > 0) yield* sleep(rest as Micros)
 }
 
-/** So long a process has after it was told to end, whatever is left of its grace. */
+/** The minimum time that a process gets after the stop signal, even if its grace period has expired. */
 const shutdownMicrosMin = seconds(2)
 
 const idsOf = (kills: readonly Kill[]): readonly string[] => kills.map(({ id }) => id)
 const pathOf = ({ name }: Container): string => `spec.containers{${name}}`
 
-/** What containers do before they are told to end, within their grace: each is told so as soon as its own act is over. */
+/** Runs preStop hooks within the grace period. Each container is signalled as soon as its own hook finishes. */
 function* lastActs(kills: readonly Kill[], graceMicros: Micros): Turn<void> {
   const hooks = kills.map(({ id, container }) => ({ id, container, handler: container.lifecycle?.preStop ?? {} }))
   const failed = yield* ask<readonly FailedHook[]>({ type: "hooks", hooks, micros: graceMicros, last: true })

@@ -6,13 +6,13 @@ import type { Context } from "../../sim/types.ts"
 import { recordEvent, type KubeletState } from "../kubelet-state.ts"
 import { explain } from "../pod-workers/evidence.ts"
 
-/** What is said of a Pod that its kubelet ends at its deadline. */
+/** The reason and message of a Pod that exceeded activeDeadlineSeconds. */
 export const overdue: Pick<PodStatus, "reason" | "message"> = Object.freeze({
   reason: "DeadlineExceeded",
   message: "Pod was active on the node longer than the specified deadline",
 })
 
-/** When a Pod has been on its node for as long as it may; undefined where it may for ever, or was not taken yet. */
+/** When a Pod's activeDeadlineSeconds expires; undefined if it has no deadline or no start time yet. */
 export function deadlineOf(
   { pods }: KubeletState,
   { epochMicros }: Context,
@@ -25,7 +25,10 @@ export function deadlineOf(
     : ((began + seconds(spec.activeDeadlineSeconds) - epochMicros) as Micros)
 }
 
-/** Whether that time is over; upstream tells it anew each time it works out what to say of the Pod. Upstream: ShouldEvict. */
+/**
+ * Whether the deadline has passed. If so, records an Event, as upstream does each time it generates the Pod's status.
+ * Upstream: ShouldEvict.
+ */
 export function tellOverdue(state: KubeletState, context: Context, pod: Pod): boolean {
   const isOverdue = (deadlineOf(state, context, pod) ?? Infinity) <= context.now
   if (!isOverdue) return false

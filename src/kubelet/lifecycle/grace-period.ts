@@ -1,7 +1,7 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { Kill } from "../kuberuntime/pod-plan.ts"
 
-/** How long a container may take to end, in seconds: the deletion's grace, else that of the probe that failed, else the Pod's. */
+/** A container's grace period in seconds: the deletion's if set, else the failed probe's, else the Pod's. */
 export function killGraceSeconds(
   { metadata, spec }: Pod,
   { container, reason }: Pick<Kill, "container" | "reason">,
@@ -18,10 +18,10 @@ export function killGraceSeconds(
   return probe?.terminationGracePeriodSeconds ?? spec.terminationGracePeriodSeconds
 }
 
-/** A container without any grace gets this. */
+/** The grace period if the Pod sets none. */
 const minimumSeconds = 2
 
-/** How long a Pod that is being ended may take: never less than a second, so that its processes hear of it. */
+/** A terminating Pod's grace period. It is at least one second, so that its processes receive the stop signal. */
 export function podGraceSeconds({ metadata, spec }: Pod, override?: number): number {
   const seconds = override ?? metadata?.deletionGracePeriodSeconds ?? spec.terminationGracePeriodSeconds ?? 0
   return Math.max(1, seconds)

@@ -12,7 +12,7 @@ const container = (name: string, preStop: object, image = "nginx:1.27"): object 
 })
 const exec = (script: string): object => ({ exec: { command: ["sh", "-c", script] } })
 
-/** A node, and what is told while a Pod with these containers begins. */
+/** Starts a node and a Pod with this spec, and returns the transcript of the Pod's startup. */
 function beginning(spec: object, seconds = 8): { readonly story: PodStory; readonly told: string } {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"] })
   script.play("run 12s")
@@ -25,12 +25,12 @@ function beginning(spec: object, seconds = 8): { readonly story: PodStory; reado
   }
 }
 
-/** What is told while such a Pod is deleted. */
+/** The transcript of deleting a Pod with this spec. */
 const deleting = (spec: object, seconds = 12): string =>
   beginning(spec).story.play(`DELETE ${path}/web\nrun ${seconds}s`)
 
-describe("what a container does before it is told to end", () => {
-  it("comes first: its command runs to its end, side by side with those of others, and a sleep as long as it says", () => {
+describe("a preStop hook", () => {
+  it("runs to completion before the stop signal, in parallel with other containers' hooks, and a sleep hook lasts as configured", () => {
     expect(
       deleting({
         containers: [
@@ -50,7 +50,7 @@ describe("what a container does before it is told to end", () => {
     `)
   })
 
-  it("ends at the latest with the grace, after which two seconds are left", () => {
+  it("is cut off when the grace period expires, after which the container gets two more seconds", () => {
     expect(
       deleting({
         terminationGracePeriodSeconds: 3,
@@ -65,7 +65,7 @@ describe("what a container does before it is told to end", () => {
     `)
   })
 
-  it("is told of where it fails, and stops nothing", () => {
+  it("records an Event when it fails, and does not block termination", () => {
     expect(deleting({ containers: [container("web", exec("exit 3"))] }, 2)).toMatchInlineSnapshot(`
       "  20.05  web: grace 30
         20.05  web/web Killing: Stopping container web
@@ -76,7 +76,7 @@ describe("what a container does before it is told to end", () => {
     `)
   })
 
-  it("may be a request: any answer will do, silence is told", () => {
+  it("can be an HTTP request, which succeeds with any response and fails without one", () => {
     const { story } = beginning({
       containers: [
         container("web", { httpGet: { path: "/bye", port: 80 } }),
@@ -98,14 +98,14 @@ describe("what a container does before it is told to end", () => {
   })
 })
 
-describe("what a container does when it has started", () => {
+describe("a postStart hook", () => {
   const told = (lines: string): string =>
     lines
       .split("\n")
       .filter((line) => /Started|Hook|Killing|running|ended|BackOff/.test(line))
       .join("\n")
 
-  it("comes before it counts as running, and before the next one is started", () => {
+  it("finishes before the container counts as running and before the next container starts", () => {
     const first = {
       name: "first",
       image: "busybox:1.37",
@@ -128,7 +128,7 @@ describe("what a container does when it has started", () => {
     `)
   })
 
-  it("ends it where it fails, and is tried again with it", () => {
+  it("kills the container when it fails, and runs again after the restart", () => {
     const { story, told: said } = beginning({
       terminationGracePeriodSeconds: 1,
       containers: [{ name: "web", image: "nginx:1.27", lifecycle: { postStart: exec("echo no; exit 3") } }],
@@ -153,7 +153,7 @@ describe("what a container does when it has started", () => {
   })
 })
 
-it("a Pod may have many containers: turns are as long as they must be", () => {
+it("a single sync can start a Pod with many containers", () => {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"] })
   script.play("run 12s")
   const containers = Array.from({ length: 40 }, (_, i) => ({

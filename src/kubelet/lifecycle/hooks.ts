@@ -9,9 +9,9 @@ import { portBinding, type Outcome } from "../../containers/programs/contract.ts
 import { tellRuntime } from "../kuberuntime/runtime-client.ts"
 import { podIn, processIn } from "../../containers/runtime/records.ts"
 
-// What containers ask for when they have started, and before they are told to end. Upstream: pkg/kubelet/lifecycle/handlers.go.
+// The postStart and preStop lifecycle hooks. Upstream: pkg/kubelet/lifecycle/handlers.go.
 
-/** Something that is to be done for a container: a command in it, a request, or nothing for a while. */
+/** A container's hook: an exec, httpGet or sleep handler. */
 export interface Hook {
   readonly id: string
   readonly container: Container
@@ -30,14 +30,17 @@ const sleepOf = (flow: number, id: string): string => `hooks/${flow}/${id}`
 
 export const isHookOutcome = ({ tag }: Outcome): boolean => tag.startsWith(tagStart)
 
-/** Hooks of one Pod, and how long they may take; `last`: they come before the end, and each container is told to end as soon as its own is over. */
+/**
+ * Hooks of one Pod, with their timeout. `last` marks preStop hooks: each container is signalled as soon as its own hook
+ * finishes.
+ */
 export interface Hooks {
   readonly hooks: readonly Hook[]
   readonly last: boolean
   readonly micros: Micros
 }
 
-/** Does all of it side by side; the flow goes on when all is over, or when its time is. Gives what has failed. */
+/** Runs the hooks in parallel. The flow resumes with the failed hooks when all have finished or the timeout expires. */
 export function runHooks(
   state: KubeletState,
   context: Context,
@@ -97,7 +100,7 @@ function begin(
     } as LocalAsk)
 }
 
-/** What is said of a hook that has failed, up to how. */
+/** The start of the hook's failure message. The details are appended when it fails. */
 function wordsOf(
   { container, handler: { exec, httpGet } }: Hook,
   { metadata: { name, namespace = "", uid = "" } }: Pod,
@@ -111,13 +114,16 @@ function wordsOf(
   return `HTTP lifecycle hook (${httpGet?.path ?? ""}) ${whose} Get "${urlOf(httpGet?.scheme ?? "http", host, port, httpGet?.path ?? "")}": dial tcp ${host}:${port}: connect: connection refused`
 }
 
-/** A flow that need not wait any longer, and what it is told. */
+/** A flow whose hooks have finished, and the failures to resume it with. */
 export interface HooksDone {
   readonly flow: number
   readonly failed: readonly FailedHook[]
 }
 
-/** A hook is over. Undefined while there are others, and where nobody waits for it any more. Any answer to a request will do. */
+/**
+ * Handles a hook's outcome. Any HTTP response counts as success. Returns undefined if other hooks are still running or
+ * no flow is waiting.
+ */
 export function hearHook(state: KubeletState, context: Context, { tag, result }: Outcome): HooksDone | undefined {
   const end = tag.indexOf("/", tagStart.length)
   const how =
@@ -131,11 +137,11 @@ export function hearHook(state: KubeletState, context: Context, { tag, result }:
   return hookOver(state, context, Number(tag.slice(tagStart.length, end)), tag.slice(end + 1), how)
 }
 
-/** A container has slept for as long as it asked for. */
+/** Handles the end of a sleep hook. */
 export const hookSlept = (state: KubeletState, context: Context, body: Body): HooksDone | undefined =>
   hookOver(state, context, (body as HookTimer).flow, (body as HookTimer).id, undefined)
 
-/** A container has ended, and its hook with it: that is a failure only of one that has just started. */
+/** Ends the hooks of a container that has exited. This counts as a failure only for a postStart hook. */
 export function hooksEndedWith(state: KubeletState, context: Context, id: string): readonly HooksDone[] {
   const { hooks } = state.pods
   return hooks.keys().flatMap((flow) => {
@@ -146,7 +152,10 @@ export function hooksEndedWith(state: KubeletState, context: Context, id: string
   })
 }
 
-/** The time of a flow's hooks is over: those that still go on do not count as failed, and their containers are told to end. */
+/**
+ * Handles the timeout of a flow's hooks. Hooks still running do not count as failed, and after preStop their containers
+ * are signalled.
+ */
 export function hooksLate(state: KubeletState, context: Context, flow: number): HooksDone | undefined {
   const wait = state.pods.hooks.get(flow)
   if (wait?.last) terminate(context, wait, wait.left)
@@ -180,7 +189,7 @@ function hookOver(
   return next.left.length === 0 ? forgetHooks(state, context, flow) : undefined
 }
 
-/** Nobody waits for the flow's hooks any more. Gives what was known of them. */
+/** Stops waiting for a flow's hooks, and returns the failures so far. */
 export function forgetHooks({ pods }: KubeletState, context: Context, flow: number): HooksDone | undefined {
   const wait = pods.hooks.get(flow)
   if (!wait) return undefined

@@ -23,29 +23,34 @@ const pod = (requests: Readonly<Record<string, string>> = {}, spec: object = {})
     },
   }) as unknown as Pod
 
-describe("a kubelet refuses a Pod that was bound to its node", () => {
+describe("kubelet admission of a bound Pod", () => {
   const short = (resource: string, requested: number, used: number, capacity: number): string =>
     `OutOf${resource}: Node didn't have enough resource: ${resource}, requested: ${requested}, used: ${used}, capacity: ${capacity}`
   test.each<readonly [string, Pod, readonly Pod[], string | undefined]>([
-    ["not where it fits beside the others", pod({ cpu: "1" }), [pod({ cpu: "1" })], undefined],
-    ["for want of CPU", pod({ cpu: "1500m", memory: "9Gi" }), [pod({ cpu: "600m" })], short("cpu", 1500, 600, 2000)],
+    ["admits a Pod that fits", pod({ cpu: "1" }), [pod({ cpu: "1" })], undefined],
     [
-      "for want of memory",
+      "rejects it for insufficient CPU",
+      pod({ cpu: "1500m", memory: "9Gi" }),
+      [pod({ cpu: "600m" })],
+      short("cpu", 1500, 600, 2000),
+    ],
+    [
+      "rejects it for insufficient memory",
       pod({ memory: "1Gi" }),
       [pod({ memory: "1Mi" })],
       short("memory", 2 ** 30, 2 ** 20, 2 ** 30),
     ],
-    ["for want of a place", pod(), [pod(), pod(), pod()], short("pods", 1, 3, 3)],
-    ["not for what only the cluster knows", pod({ "example.com/dongle": "1" }), [], undefined],
-    ["not for its needs where it is critical", pod({ cpu: "9" }, { priority: 2_000_000_000 }), [], undefined],
+    ["rejects it at the node's Pod limit", pod(), [pod(), pod(), pod()], short("pods", 1, 3, 3)],
+    ["ignores cluster-level extended resources", pod({ "example.com/dongle": "1" }), [], undefined],
+    ["admits a critical Pod regardless of its requests", pod({ cpu: "9" }, { priority: 2_000_000_000 }), [], undefined],
     [
-      "for its selector",
+      "rejects it for its nodeSelector",
       pod({}, { nodeSelector: { disk: "hdd" } }),
       [],
       "NodeAffinity: Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector",
     ],
     [
-      "for a taint that ends Pods",
+      "rejects it for an untolerated NoExecute taint",
       pod({}, { tolerations: [] }),
       [],
       "TaintToleration: Predicate TaintToleration failed: node(s) had taints that the pod didn't tolerate",
@@ -56,7 +61,7 @@ describe("a kubelet refuses a Pod that was bound to its node", () => {
   })
 })
 
-it("a refused Pod has failed, is told of, and goes when it is deleted", () => {
+it("a rejected Pod gets an Event and the phase Failed, and can be deleted", () => {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"] })
   script.play("run 12s")
   const story = new PodStory(script)

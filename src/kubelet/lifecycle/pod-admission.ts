@@ -9,16 +9,16 @@ import { isStatic } from "../static-pods/annotations.ts"
 import { qosClassOf } from "../../api/kinds/core/pod/qos.ts"
 import { dottedSysctl, safeSysctls } from "../../containers/sysctls.ts"
 
-/** Why a kubelet does not take a Pod: the reason and message of its status. */
+/** The status reason and message of a Pod that the kubelet rejects. */
 export interface Refusal {
   readonly reason: string
   readonly message: string
 }
 
 /**
- * Whether a kubelet takes a Pod that is bound to its node, beside those that it has: whoever bound it may have known less. Static Pods ignore
- * taints, critical ones what they need. (Real kubelets make other Pods leave for those.) Upstream:
- * pkg/kubelet/lifecycle/predicate.go.
+ * Checks whether a bound Pod fits beside the node's other Pods, since the scheduler's view may have been stale. Static
+ * Pods skip the taint check, and critical Pods the resource check (a real kubelet preempts other Pods for them).
+ * Upstream: pkg/kubelet/lifecycle/predicate.go.
  */
 export function whyRefused(pod: Pod, others: readonly Pod[], node: Node): Refusal | undefined {
   const shortage = isCritical(pod) ? undefined : shortageFor(pod, others, amountsOf(node.status?.allocatable))
@@ -61,7 +61,10 @@ export function whyWrongSystem({ metadata, spec }: Pod): Refusal | undefined {
   return { reason: "PodOSNotSupported", message: "Failed to admit pod as the OS field doesn't match node OS" }
 }
 
-/** Only a Pod that bypassed the scheduler can have this conflict. A static Pod may follow its own earlier version. */
+/**
+ * Only a Pod that bypassed the scheduler can have a hostPort conflict. Static Pods are exempt, as one may replace its
+ * own earlier version.
+ */
 export function whyPortTaken(pod: Pod, others: readonly Pod[]): Refusal | undefined {
   const hostPorts = ({ spec }: Pod) =>
     spec.containers.flatMap(({ ports = [] }) => ports).filter(({ hostPort }) => hostPort)
@@ -101,7 +104,7 @@ export function shortageFor(pod: Pod, others: readonly Pod[], allocatable: Amoun
       .filter((name) => !first.includes(name))
       .toSorted(),
   ]
-  // Extended resources that the node does not have are the cluster's, and nobody's here.
+  // Extended resources that the node does not list are cluster-level resources, and are not checked here.
   const counted = names.filter(
     (name) => (wanted[name] ?? 0) > 0 && !(isExtendedResource(name) && allocatable[name] === undefined),
   )

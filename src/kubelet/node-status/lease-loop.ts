@@ -9,21 +9,21 @@ import { log } from "../journal.ts"
 import type { KubeletState, LeaseLoop } from "../kubelet-state.ts"
 import { denialIn } from "../../client/failures.ts"
 
-/** nodeLeaseDurationSeconds of the kubelet's configuration, and a quarter of it. */
+/** The kubelet's nodeLeaseDurationSeconds. The Lease is renewed every quarter of it. */
 export const leaseDurationSeconds = 40
 const renewInterval = seconds(10)
-/** Turns are up to 4 % late, so that the kubelets of a cluster do not beat together. */
+/** Up to 4% jitter, so that a cluster's kubelets do not all renew at once. */
 const jitterMax = millis(400)
 const triesMax = 5
 const waitFirst = millis(200)
 const waitMax = seconds(7)
-/** The heartbeat client gives up after the interval. */
+/** The heartbeat client's timeout equals the renewal interval. */
 const timeout = renewInterval
 const namespace = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases"
 
 export const newLeaseLoop = (): LeaseLoop => ({ lease: undefined, call: undefined, began: nothing, tries: 0, waits: 0 })
 
-/** A turn of the loop: writes straight away where the Lease is known, as nobody else writes it; reads it first where it is not. */
+/** Renews the Lease. A cached Lease is updated directly, since it has no other writer; otherwise it is read first. */
 export function askLease(state: KubeletState, context: Context): void {
   if (state.lease.call !== undefined) return
   if (state.lease.began === nothing) state.lease.began = context.cause
@@ -31,7 +31,7 @@ export function askLease(state: KubeletState, context: Context): void {
   else send(state, context, "get")
 }
 
-/** The answer to a call of the loop. */
+/** Handles the response to a request of the lease loop. */
 export function hearLease(state: KubeletState, context: Context, heard: Heard): void {
   const { lease: loop } = state
   const { call } = loop
@@ -47,7 +47,7 @@ export function hearLease(state: KubeletState, context: Context, heard: Heard): 
     return update(state, context)
   }
   if (status === 404 && call === "get") return send(state, context, "node")
-  // A Lease belongs to its Node: without one none is made, and the next turn tries again.
+  // The Node owns the Lease, so none is created without a Node. The next renewal tries again.
   if (call === "node") return status === 200 ? create(state, context, body as JsonObject) : nextTurn(state, context)
   if (status === 201) {
     loop.lease = body as unknown as ApiObject
@@ -79,7 +79,8 @@ function afterUpdate(state: KubeletState, context: Context, status: number, body
     loop.lease = body as unknown as ApiObject
     return nextTurn(state, context)
   }
-  // Conflict or gone: read it again. Anything else: try again at once, up to five times, then after reading it five times more.
+  // On Conflict or NotFound, read it again. On any other error, try up to five times, then read it and try five more
+  // times.
   if (status === 409 || status === 404) {
     loop.lease = undefined
     return send(state, context, "get")

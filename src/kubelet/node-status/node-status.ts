@@ -8,10 +8,10 @@ import type { EvictionSettings } from "../eviction/thresholds.ts"
 import type { Credentials } from "../../config/kubeconfig.ts"
 import type { ClusterDns } from "../environment/dns-files.ts"
 
-/** What a kubelet is configured with; the machine as its owner sees it. */
+/** A kubelet's configuration, including the facts about its machine. */
 export interface KubeletConfig {
   readonly server: string
-  /** Whether its requests keep to the kubelet's budget. */
+  /** Whether client-side rate limits apply. */
   readonly limited?: boolean
   readonly address: string
   readonly size: {
@@ -28,9 +28,9 @@ export interface KubeletConfig {
   readonly version?: string
   /** registerWithTaints */
   readonly taints?: readonly JsonObject[]
-  /** What the runtime's work takes, where it is not as usual. */
+  /** Overrides for the durations of runtime operations. */
   readonly delays?: Partial<Delays>
-  /** These come from its files, where it reads them: see configuration.ts. */
+  /** These fields come from the kubelet's files, if it reads them. See configuration.ts. */
   readonly credentials?: Credentials
   readonly runtimeEndpoint?: string
   /** Set if the credentials are those of the bootstrap kubeconfig. */
@@ -41,13 +41,13 @@ export interface KubeletConfig {
   readonly dns?: ClusterDns
 }
 
-/** What the kubelet knows of its own readiness. */
+/** The inputs to the Node's conditions. */
 export interface Readiness {
-  /** Whether the container runtime has said that its network is up. */
+  /** Whether the container runtime has reported that its network is ready. */
   readonly network: boolean
-  /** Whether the CSINode object is there. */
+  /** Whether the CSINode object exists. */
   readonly csiNode: boolean
-  /** Whether the container runtime answers, and what is the matter where it has not for a while. */
+  /** Whether the container runtime responds, and the errors to report once it has been unresponsive for a while. */
   readonly runtime: { readonly answers: boolean; readonly errors: readonly string[] }
   readonly pressures?: readonly string[]
 }
@@ -86,7 +86,7 @@ const pressures: readonly Finding[] = [
   },
 ]
 
-/** The reason and message of a pressure condition that is true, and the event when it becomes so. */
+/** The reason and message of each pressure condition when it is true, and the Event recorded when it becomes true. */
 export const underPressure: Readonly<
   Record<string, Pick<Condition, "reason" | "message"> & { readonly event: string }>
 > = {
@@ -111,7 +111,7 @@ const networkDown =
   "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized"
 const csiNodeMissing = "CSINode is not yet initialized"
 
-/** The Node object with which a kubelet registers: not ready yet, and tainted so. */
+/** The Node object that a kubelet registers: not ready, and with the not-ready taint. */
 export function initialNode(name: string, config: KubeletConfig, readiness: Readiness, at: Instant): JsonObject {
   const standard = {
     "beta.kubernetes.io/arch": "amd64",
@@ -133,7 +133,7 @@ export function initialNode(name: string, config: KubeletConfig, readiness: Read
   }
 }
 
-/** The status that a kubelet would report now; conditions that have not turned keep their transition time. */
+/** The status that the kubelet would report now. Unchanged conditions keep their lastTransitionTime. */
 export function nodeStatus(
   name: string,
   { address, size, version = formatRelease(simulatedRelease), runtimeEndpoint = "" }: KubeletConfig,
@@ -202,17 +202,19 @@ function ready({ network, csiNode, runtime }: Readiness): Finding {
   return { type: "Ready", status: "False", reason: "KubeletNotReady", message }
 }
 
-/** The extended resources that somebody has added to a Node's capacity. The kubelet makes them allocatable. */
+/** The extended resources that have been added to a Node's capacity. The kubelet makes them allocatable. */
 export function extendedResourcesOf(node: JsonObject | undefined): JsonObject {
   const capacity = ((node?.["status"] as JsonObject | undefined)?.["capacity"] ?? {}) as JsonObject
   return Object.fromEntries(Object.entries(capacity).filter(([name]) => isExtendedResource(name)))
 }
 
-/** The conditions of a Node object. */
 export const conditionsOf = (node: JsonObject | undefined): readonly Condition[] =>
   ((node?.["status"] as JsonObject | undefined)?.["conditions"] ?? []) as unknown as readonly Condition[]
 
-/** Whether a status says anything that the stored one does not, heartbeat times aside: else it waits for the report that is due every five minutes. */
+/**
+ * Whether a status differs from the stored one, ignoring heartbeat times. An unchanged status waits for the five-minute
+ * report.
+ */
 export function saysSomethingNew(status: JsonObject, stored: JsonObject | undefined): boolean {
   const known = (stored?.["status"] ?? {}) as JsonObject
   return (

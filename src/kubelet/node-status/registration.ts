@@ -22,10 +22,10 @@ interface RegistrationTimer extends Body {
   readonly node?: JsonObject
 }
 
-/** The first try comes after 100 ms; waits double up to 7 s. */
+/** The first attempt comes after 100 ms. The wait doubles up to 7 s. */
 const waitFirst = millis(100)
 const waitMax = seconds(7)
-/** A new CSINode comes when the plugin manager has turned: 150 to 250 ms after the Node. */
+/** The CSINode is created after the plugin manager has run, 150 to 250 ms after the Node. */
 const csiNodeMin = millis(150)
 const csiNodeSpread = millis(100)
 
@@ -34,7 +34,7 @@ export const newRegistration = (): Registration => ({ registered: false, tries: 
 export const isRegistrationTag = (tag: unknown): tag is RegistrationTag =>
   typeof tag === "object" && tag !== null && "registration" in tag
 
-/** The kubelet begins to look at its status, of which nobody knows yet, and to register. */
+/** Records the initial condition Events and schedules the first registration attempt. */
 export function beginRegistration(state: KubeletState, context: Context): void {
   tellPressures(state, context)
   waitForTurn(state, context)

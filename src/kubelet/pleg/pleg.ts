@@ -26,23 +26,29 @@ interface TurnTimer extends Body {
   readonly uid: string
 }
 
-/** What a static Pod and its picture still need is looked at again. */
+/** Timer to re-sync a static Pod and its mirror Pod. */
 export interface StaticTimer extends Body {
   readonly type: "static/settle"
   readonly key: string
 }
 
-/** The kubelet looks at its runtime each second (PLEG), and each second for Pods whose turn is due. Nothing happens at a look that finds nothing. */
+/**
+ * Every second the kubelet relists containers (PLEG) and checks for Pods that are due for a sync. Ticks that would find
+ * nothing are not simulated.
+ */
 const lookPeriod = seconds(1)
-/** What a turn has changed itself is looked at straight away. */
+/** After a sync has changed something, the runtime is inspected again almost immediately. */
 const inspectMicros = millis(5)
 
-/** A back-off lasts five minutes at most; a Pod whose token is to be renewed waits most of an hour. */
+/**
+ * A back-off lasts at most five minutes, so anything later, such as a token renewal after most of an hour, is periodic
+ * work.
+ */
 const farMicros = minutes(6)
 
 export const isTurn = (body: Body): body is TurnTimer => body.type === "pod/turn"
 
-/** The most containers that a Pod can have, by the size of a request, take as many results. */
+/** Enough flow results for the largest Pod that fits in an API request. */
 const resultsMax = 100_000
 
 const podDriver: FlowDriver<PodAsk, KubeletState> = {
@@ -51,18 +57,24 @@ const podDriver: FlowDriver<PodAsk, KubeletState> = {
   done: (state, context, _flow, record, result) => turnEnded(state, context, podOfTurn(record), result as TurnResult),
 }
 
-/** Gives a turn what it waits for. */
+/** Resumes a sync flow with the result that it was waiting for. */
 export const goOn = (state: KubeletState, context: Context, flow: number, result: unknown): void =>
   resume(podDriver, state, context, flow, result)
 
-/** A turn need not wait any longer for containers to end: `all` have, or their time is over. */
+/**
+ * Resumes a flow that waits for containers to exit. `all` is true if they all have, and false if the grace period
+ * expired.
+ */
 export function graceOver(state: KubeletState, context: Context, flow: number, all: boolean): void {
   if (!state.pods.endings.delete(flow)) return
   context.cancel(`ending/${flow}`)
   goOn(state, context, flow, all)
 }
 
-/** Has the Pod's worker take a turn at `at`, or as soon after that as it may: never before its runtime was looked at again. */
+/**
+ * Schedules a sync of the Pod at `at` or as soon as possible after it, but never before the runtime has been inspected
+ * again.
+ */
 export function wake(
   state: KubeletState,
   context: Context,
@@ -79,7 +91,7 @@ export function wake(
     )
 }
 
-/** The same where nothing has happened: the Pod only comes round, or something is tried again. */
+/** Like {@link scheduleSync}, but records no cause. Used for periodic syncs and retries. */
 function comeRound(state: KubeletState, context: Context, worker: Worker, at: Micros): void {
   if (worker.flow !== 0) return void putWorker(state.pods, worker, { again: true })
   const seen =
@@ -90,18 +102,21 @@ function comeRound(state: KubeletState, context: Context, worker: Worker, at: Mi
   const armed = context.armed(`pod/${worker.uid}`)
   if (armed !== undefined && armed <= due) return
   const timer: TurnTimer = { type: "pod/turn", uid: worker.uid }
-  // What lies so far ahead is no effect of what happens now: the Pod is only looked at again.
+  // A sync this far ahead is periodic work, so the current event is not recorded as its cause.
   if (due > context.now + farMicros) context.round(`pod/${worker.uid}`, due, timer)
   else context.timer(`pod/${worker.uid}`, due, timer)
 }
 
-/** Something happened in the runtime: it is seen at the next look. */
+/** Schedules a sync for the next PLEG relist, after a change in the runtime. */
 export function wakeAtLook(state: KubeletState, context: Context, uid: string): void {
   const worker = state.pods.workers.get(uid)
   if (worker) wake(state, context, worker, nextOnGrid(state.pods.inspectOrigin, lookPeriod, context.now))
 }
 
-/** Something has changed that the kubelet only looks at when it syncs the Pod, a minute to a minute and a half after its last turn. */
+/**
+ * Schedules the Pod's periodic resync, 60 to 90 s after its last sync. Used for changes that the kubelet only notices
+ * then.
+ */
 export function wakeAtSync(state: KubeletState, context: Context, worker: Worker): void {
   const period = (resyncWait(undefined) + context.draw("resync", resyncWait(undefined) / 2)) as Micros
   wake(
@@ -116,7 +131,7 @@ export function wakeAtSync(state: KubeletState, context: Context, worker: Worker
   )
 }
 
-/** The worker's turn begins. */
+/** Starts the worker's sync, unless one is running or the runtime blocks it. */
 export function beginTurn(state: KubeletState, context: Context, { uid }: TurnTimer): void {
   const { pods } = state
   const worker = pods.workers.get(uid)
@@ -139,7 +154,7 @@ function runTurn(state: KubeletState, context: Context, worker: Worker): void {
   start(podDriver, state, context, worker.stage, { uid, delays, graceSeconds })
 }
 
-/** A turn has ended: decides when the next one comes, if any. */
+/** Advances the worker's stage after a sync, and schedules the next sync if one is needed. */
 function turnEnded(state: KubeletState, context: Context, uid: string, result: TurnResult): void {
   const worker = state.pods.workers.get(uid)
   if (!worker) return
@@ -160,11 +175,11 @@ function turnEnded(state: KubeletState, context: Context, uid: string, result: T
   const deadline = worker.stage === "sync" ? deadlineOf(state, context, worker.pod) : undefined
   if (deadline !== undefined)
     comeRound(state, context, next, nextOnGrid(state.pods.workOrigin, lookPeriod, (deadline - 1) as Micros))
-  // A sandbox that stands, or a container that ended meanwhile, is news for the next look.
+  // The next relist notices a new sandbox, or a container that exited during the sync.
   if (result.failure && (result.changed || hasNews(state, worker))) wakeAtLook(state, context, worker.uid)
 }
 
-/** Whether the server does not know yet what the runtime has: the address, or a failure to start that was not told before. */
+/** Whether the reported status may lag behind the runtime. It does while it has no Pod IP. */
 function hasNews({ pods }: KubeletState, { uid }: Worker): boolean {
   return pods.said.get(uid)?.status.podIP === undefined
 }
@@ -179,7 +194,7 @@ function advance(state: KubeletState, context: Context, worker: Worker, stage: W
   wake(state, context, putWorker(state.pods, worker, { stage }))
 }
 
-/** The Pod is to end, whatever its worker is doing. */
+/** Moves the Pod to termination, cancelling any sync in progress. */
 export function endSoon(state: KubeletState, context: Context, worker: Worker): void {
   if (worker.stage !== "sync") return
   const { flow } = worker
@@ -192,11 +207,11 @@ export function endSoon(state: KubeletState, context: Context, worker: Worker): 
     state.pods.endings.delete(flow)
     forgetHooks(state, context, flow)
   }
-  // What was under way has been broken off: the runtime is asked anew.
+  // If a sync was cancelled, the runtime is inspected again immediately.
   wake(state, context, flow === 0 ? next : putWorker(state.pods, next, { inspected: true }))
 }
 
-/** Nothing is left to do for the Pod; what is known of it goes with its object. */
+/** The worker has finished. Its state is kept until the Pod object is deleted. */
 function over(state: KubeletState, context: Context, worker: Worker): void {
   unregisterPod(state, context, worker.pod)
   if (worker.deleted) return forgetPod(state, context, worker)
@@ -210,20 +225,20 @@ export function settleAt(context: Context, key: string, at: Micros): void {
   context.timer(`static/${key}`, at, timer)
 }
 
-/** The runtime can be asked again: Pods that had to wait for it take their turns. */
+/** Syncs the Pods that were blocked while the runtime was unavailable. */
 export function goOnWithAll(state: KubeletState, context: Context): void {
   for (const worker of state.pods.workers.values())
     if (worker.again && worker.flow === 0 && worker.stage !== "over")
       comeRound(state, context, worker, (context.now + 1) as Micros)
 }
 
-/** Takes away all that there is of a Pod on the node, whatever still runs of it. */
+/** Removes a Pod's sandbox, containers and volumes from the node, even if containers are still running. */
 export function takeAway(context: Context, uid: string): void {
   tellRuntime(context, { type: "cri/RemovePodSandbox", uid })
   removeVolumes(context, uid)
 }
 
-/** The object is gone, and nothing of the Pod is left. Its manifest may ask for another one. */
+/** Drops all state of a Pod that is deleted and fully stopped. A static Pod's manifest may then start a replacement. */
 export function forgetPod(state: KubeletState, context: Context, { uid, pod }: Worker): void {
   const { pods } = state
   pods.workers.delete(uid)

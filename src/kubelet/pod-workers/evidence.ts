@@ -2,7 +2,7 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Context } from "../../sim/types.ts"
 
-/** Says why a kubelet does what it does for a Pod, with the revision of it that it knew. */
+/** Records the reason for a kubelet's decision about a Pod, with the Pod revision that it read. */
 export function explain(
   context: Context,
   { metadata: { name, namespace = "", resourceVersion = "" } }: Pod,

@@ -5,9 +5,9 @@ import { ClusterScript } from "../../testing/transcript.ts"
 
 interface Played {
   readonly name: string
-  /** Images that are on their node before: "image on node". */
+  /** Images to pull beforehand, as "image on node". */
   readonly present: readonly string[]
-  /** Back-off is drawn: beyond this moment the runs are no longer at the same point, and what both have got to is compared. */
+  /** Back-off jitter makes the runs diverge after this time, so only their common prefix is compared. */
   readonly until?: number
 }
 
@@ -18,7 +18,7 @@ const recordings: readonly Played[] = [
   { name: "image-pull-backoff", present: ["nginx:1.27 on node-2"], until: 110_000 },
 ]
 
-/** A cluster in which the same happens to Pods as in the recording, and what was told of each. */
+/** Replays the recording's actions on a simulated cluster, and returns the history of its Pods. */
 function play(
   { present, until = Infinity }: Played,
   deeds: readonly { readonly t: number; readonly line: string }[],
@@ -46,7 +46,10 @@ function play(
   return story
 }
 
-/** Which address is given next, and the namespace, are the run's own; Pods come bound here. */
+/**
+ * Masks Pod IPs and the namespace, which differ between runs, and PodScheduled, because Pods are created already bound
+ * here.
+ */
 function masked(lines: readonly string[], namespace: string): string[] {
   return lines.map((line) =>
     comparable(line)
@@ -56,7 +59,7 @@ function masked(lines: readonly string[], namespace: string): string[] {
   )
 }
 
-/** The beginning that both lists have, where they need not end at the same point. */
+/** If the runs may end at different points (`open`), truncates the lists to the length that both reached. */
 function common(told: Told, other: Told, open: boolean): Told {
   if (!open) return told
   const cut = (kind: keyof Told): readonly string[] =>
@@ -69,7 +72,7 @@ const compared = ({ statuses, events }: Told, namespace = "default"): Told => ({
   events: masked(events, namespace),
 })
 
-describe("a real kubelet told the same of its Pods, in the same order", () => {
+describe("Pod statuses and events match recordings of a real kubelet, in order", () => {
   for (const played of recordings)
     test(played.name, (context) => {
       const recording = readPodRecording(played.name, played.until)

@@ -23,7 +23,7 @@ const specs: readonly object[] = [
   { containers: [{ name: "typo", image: "ngnix" }] },
 ]
 
-/** Two nodes, a registry, a laptop, and somebody else. */
+/** Two nodes, a registry, a laptop and an extra API client. */
 function setupOf(seed: number): Setup {
   const { setup } = openCluster(
     { ...defaultTopology, nodes: 2, seed, without: ["scheduler"] },
@@ -82,7 +82,7 @@ const faults = fc.array(
   { maxLength: 4 },
 )
 
-it("tells one history of Pods, run again or on from any moment, whatever happens to nodes and kubelets", () => {
+it("Pod history is the same when replayed or forked from any checkpoint, under random node and kubelet faults", () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 1_000_000 }),

@@ -17,7 +17,7 @@ const pod = (name: string, spec: object): string =>
 const shell = (story: string, name = "main"): object => ({ name, image: "busybox:1.37", command: ["sh", "-c", story] })
 const statusOf = ({ script }: PodStory, name: string): PodStatus =>
   (script.object(`pods/default/${name}`)?.["status"] ?? {}) as PodStatus
-/** What kubelets wanted to be deleted, refused or not. */
+/** The delete requests that kubelets made, whether or not they succeeded. */
 function asked({ script: { world } }: PodStory): string[] {
   const servers = world.kernels
     .flatMap(({ hosts }) => hosts)
@@ -29,7 +29,7 @@ function asked({ script: { world } }: PodStory): string[] {
     .map(({ resource, name, code }) => `${resource} ${name} ${code}`)
 }
 
-/** When something was told, in seconds, by what it says. */
+/** The times, in seconds, of the transcript lines that match. */
 const times = (text: string, words: RegExp): number[] =>
   text
     .split("\n")
@@ -37,7 +37,7 @@ const times = (text: string, words: RegExp): number[] =>
     .map((line) => Number(line.trim().split(" ")[0]))
 
 describe("a Pod on a node", () => {
-  it("comes up: first status, sandbox, image, container; then Running and Ready with an address", () => {
+  it("starts in order: initial status, sandbox, image, container, then Running and Ready with an IP", () => {
     const story = node()
     expect(story.play(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`))
       .toMatchInlineSnapshot(`
@@ -59,7 +59,7 @@ describe("a Pod on a node", () => {
     })
   })
 
-  it("goes when it is deleted: the containers are told to end, its phase is one of an end, then its object goes", () => {
+  it("stops its containers when deleted, reaches a terminal phase, and is then removed", () => {
     const story = node()
     story.play(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`)
     expect(story.play(`DELETE ${path}/web\nrun 3s`)).toMatchInlineSnapshot(`
@@ -72,7 +72,7 @@ describe("a Pod on a node", () => {
     expect(story.script.object("pods/default/web")).toBeUndefined()
   })
 
-  it("has failed when it has been there for as long as it may, once its containers have ended", () => {
+  it("fails after activeDeadlineSeconds, once its containers have stopped", () => {
     const story = node()
     expect(
       story.play(
@@ -102,7 +102,7 @@ describe("a Pod on a node", () => {
     })
   })
 
-  it("that has ended is taken away by the server alone when it is deleted", () => {
+  it("is removed by the API server without the kubelet if it has already finished", () => {
     const story = node()
     story.play(`${pod("done", { restartPolicy: "Never", containers: [shell("exit 0")] })}\nrun 8s`)
     expect(statusOf(story, "done").phase).toBe("Succeeded")
@@ -111,7 +111,7 @@ describe("a Pod on a node", () => {
     expect(asked(story).filter((line) => line.includes("pods done"))).toEqual([])
   })
 
-  it("is given its grace where it does not obey, and then ended", () => {
+  it("is killed after its grace period if it ignores SIGTERM", () => {
     const story = node()
     story.play(
       `${pod("stubborn", { terminationGracePeriodSeconds: 8, containers: [{ name: "main", image: "busybox:1.37", command: ["sleep", "3600"] }] })}\nrun 5s`,
@@ -125,7 +125,7 @@ describe("a Pod on a node", () => {
     `)
   })
 
-  it("is ended though its object is gone at once", () => {
+  it("is still stopped after a force deletion", () => {
     const story = node()
     story.play(
       `${pod("forced", { terminationGracePeriodSeconds: 8, containers: [{ name: "main", image: "nginx:1.27" }] })}\nrun 5s`,
@@ -169,7 +169,7 @@ describe("a Pod on a node", () => {
     })
   })
 
-  it("is restarted with longer and longer waits, and says so only at the next turn", () => {
+  it("is restarted with increasing back-off, which its status shows only at the next sync", () => {
     const story = node()
     const first = story.play(`${pod("crash", { containers: [shell("sleep 1; exit 1")] })}\nrun 6s`)
     expect(first).toMatchInlineSnapshot(`
@@ -192,7 +192,7 @@ describe("a Pod on a node", () => {
     const rest = story.play("run 260s")
     const starts = times(`${first}\n${rest}`, / Started/)
     const waits = starts.slice(1).map((at, i) => at - (starts[i] ?? 0))
-    // At once, then 10, 20, 40, 80 s after the end, up to half as much later, on the grid of a second.
+    // Immediately, then 10, 20, 40 and 80 s after the exit, with up to 50% jitter, rounded up to the one-second tick.
     ;[
       [1, 2.2],
       [11, 17.5],
@@ -206,7 +206,7 @@ describe("a Pod on a node", () => {
     expect(statusOf(story, "crash").containerStatuses?.[0]?.restartCount).toBeGreaterThanOrEqual(4)
   })
 
-  it("runs init containers one after another, and fails with one that may not be tried again", () => {
+  it("runs init containers in order, and fails if one fails and cannot be restarted", () => {
     const story = node()
     const init = [shell("sleep 2", "i0"), shell("sleep 1", "i1")]
     expect(
@@ -243,7 +243,7 @@ describe("a Pod on a node", () => {
     })
   })
 
-  it("has its address again in the next sandbox after its node was down, and keeps its count of restarts", () => {
+  it("runs again in a new sandbox after its node restarts, and keeps its restart count", () => {
     const story = node()
     story.play(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s\nrestart node-1\nrun 30s`)
     expect(statusOf(story, "web")).toMatchObject({
@@ -254,7 +254,7 @@ describe("a Pod on a node", () => {
     })
   })
 
-  it("runs on while its kubelet is away, and is found again", () => {
+  it("keeps running while its kubelet is down, with its status unchanged afterwards", () => {
     const story = node()
     story.play(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`)
     const before = statusOf(story, "web")
@@ -263,7 +263,7 @@ describe("a Pod on a node", () => {
     expect(statusOf(story, "web")).toEqual(before)
   })
 
-  it("ends while its kubelet is away, and the kubelet sees with what", () => {
+  it("reports the exit code of a container that exited while the kubelet was down", () => {
     const story = node()
     story.play(
       `${pod("done", { restartPolicy: "Never", containers: [shell("sleep 8; exit 4")] })}\nrun 5s\nkill kubelet on node-1\nrun 30s`,
@@ -276,7 +276,7 @@ describe("a Pod on a node", () => {
 })
 
 describe("an image", () => {
-  it("that is nowhere is tried again and again, until the Pod asks for another", () => {
+  it("that does not exist is retried with back-off until the Pod's image is changed", () => {
     const story = node()
     expect(
       story.play(
@@ -309,7 +309,7 @@ describe("an image", () => {
     expect(statusOf(story, "web").phase).toBe("Running")
   })
 
-  it("takes as long as its bytes do, and one at a time", () => {
+  it("is pulled in a time that depends on its size, one pull at a time", () => {
     const story = node({})
     const lines = story.play(
       `${pod("two", { containers: [{ name: "a", image: "nginx:1.27" }] })}\n${pod("one", { containers: [{ name: "a", image: "httpd:2.4" }] })}\nrun 5s`,
@@ -322,7 +322,7 @@ describe("an image", () => {
     `)
   })
 
-  it("of somebody else is stood in for", () => {
+  it("from a third party runs as a stand-in", () => {
     const story = node()
     story.play(
       `${pod("shop", { containers: [{ name: "shop", image: "example.com/shop:1", ports: [{ containerPort: 8080 }], readinessProbe: { tcpSocket: { port: 8080 } } }] })}\nrun 5s`,
@@ -330,7 +330,7 @@ describe("an image", () => {
     expect(statusOf(story, "shop").containerStatuses?.[0]?.ready).toBe(true)
   })
 
-  it("without the file that is to run cannot be started", () => {
+  it("that lacks the command's executable fails with StartError", () => {
     const story = node()
     story.play(
       `${pod("odd", { containers: [{ name: "odd", image: "registry.k8s.io/pause:3.10", command: ["bash"] }] })}\nrun 5s`,
@@ -343,7 +343,7 @@ describe("an image", () => {
 })
 
 describe("a probe", () => {
-  it("of readiness makes a Pod ready only when a process answers", () => {
+  it("for readiness makes a Pod ready only when a process responds", () => {
     const story = node()
     const probe = (port: number): object => ({ readinessProbe: { httpGet: { path: "/", port }, periodSeconds: 5 } })
     story.play(`${pod("ready", { containers: [{ name: "web", image: "nginx:1.27", ...probe(80) }] })}\nrun 5s`)
@@ -365,7 +365,7 @@ describe("a probe", () => {
     })
   })
 
-  it("of readiness is asked whenever its Pod is synced while it is not ready, and goes round from there", () => {
+  it("for readiness runs on every sync while the Pod is not ready, and restarts its period from there", () => {
     const story = node()
     const probe = {
       readinessProbe: { exec: { command: ["cat", "/tmp/ready"] }, periodSeconds: 4, failureThreshold: 2 },
@@ -373,7 +373,8 @@ describe("a probe", () => {
     const lines = story.play(
       `${pod("late", { terminationGracePeriodSeconds: 1, containers: [{ ...shell("sleep 6; touch /tmp/ready; sleep 6; rm /tmp/ready; sleep 600"), ...probe }] })}\nrun 25s`,
     )
-    // Asked when it is seen to run and once more when that is news, then every 4 s; and at once when it has turned.
+    // It runs when the container is first seen running and again on the next sync, then every 4 s, and immediately
+    // after its result changes.
     expect(
       lines
         .split("\n")
@@ -392,7 +393,7 @@ describe("a probe", () => {
     `)
   })
 
-  it("of readiness does not begin before its initial delay is over", () => {
+  it("for readiness does not run before its initial delay has passed", () => {
     const story = node()
     const lines = story.play(
       `${pod("late", { containers: [{ ...shell("sleep 600"), readinessProbe: { exec: { command: ["false"] }, initialDelaySeconds: 6, periodSeconds: 4 } }] })}\nrun 12s`,
@@ -408,7 +409,7 @@ describe("a probe", () => {
     `)
   })
 
-  it("of liveness ends a container that fails it, which then starts again", () => {
+  it("for liveness kills a failing container, which is then restarted", () => {
     const story = node()
     const probe = {
       livenessProbe: { exec: { command: ["cat", "/tmp/healthy"] }, initialDelaySeconds: 5, periodSeconds: 5 },
@@ -435,7 +436,7 @@ describe("a probe", () => {
     })
   })
 
-  it("of startup holds the others back until it succeeds", () => {
+  it("for startup blocks the other probes until it succeeds", () => {
     const story = node()
     const get = { httpGet: { path: "/", port: 80 } }
     story.play(

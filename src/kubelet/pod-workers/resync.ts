@@ -1,17 +1,20 @@
 import { seconds, type Micros } from "../../base/time.ts"
 
-/** Why a turn of a Pod's worker did not reach its aim. */
+/** Why a Pod sync failed. */
 export type SyncFailure =
   | { readonly type: "error" }
   | { readonly type: "network" }
   | { readonly type: "backoff"; readonly leftMicros: number }
 
-/** A Pod that is well is looked at again after a minute: by then nothing has changed that the kubelet does not hear of anyway. */
+/** A healthy Pod is resynced after a minute. The kubelet is notified of relevant changes in between. */
 const resyncInterval = seconds(60)
 const errorWait = seconds(10)
 const networkWait = seconds(1)
 
-/** The least time until the Pod's next turn; the worker adds up to half of it. Upstream: completeWork of the pod workers. */
+/**
+ * The minimum delay before the Pod's next sync. The worker adds up to 50% jitter. Upstream: completeWork of the pod
+ * workers.
+ */
 export function resyncWait(failure: SyncFailure | undefined, interval = resyncInterval): Micros {
   switch (failure?.type) {
     case undefined:

@@ -9,18 +9,20 @@ import type { StartFailure } from "../status/container-statuses.ts"
 import type { ProbeState } from "../prober/state.ts"
 import { newObjectWatches, type ObjectWatches, type Token } from "../volumes/state.ts"
 
-/** Who looks after one Pod: one turn at a time. Frozen; replaced in the table. */
+/** A Pod worker, which runs one sync at a time for its Pod. Frozen; updates replace it in the table. */
 export interface Worker {
   readonly uid: string
-  /** As last seen; where the object is gone, as it last was. */
+  /** The Pod as last seen. It is kept after the object is deleted. */
   readonly pod: Pod
   readonly stage: Stage
-  /** The turn under way, 0 where there is none, and whether another is wanted after it. */
+  /** The flow of the sync in progress (0 if none), and whether another sync is queued after it. */
   readonly flow: number
   readonly again: boolean
-  /** The first that happened to the Pod since its last turn began: why the next one comes. */
+  /**
+   * The first event that affected the Pod since its last sync started. It is recorded as the cause of the next sync.
+   */
   readonly news: EventId
-  /** When the last turn ended, and whether the runtime has been looked at since. */
+  /** When the last sync ended, and whether the runtime has been inspected since. */
   readonly turnedAt: Micros | undefined
   readonly inspected: boolean
   /** Whether the API object is gone. */
@@ -36,25 +38,27 @@ export interface Worker {
 export interface Eviction {
   readonly message: string
   readonly isDisruption: boolean
-  /** Only a soft threshold grants any. */
+  /** Only a soft threshold grants a grace period. */
   readonly graceSeconds?: number
 }
 
 /**
- * A Pod is kept in sync until it is to end; then its containers are ended ("ending"), then what they used is given back ("cleaning"),
- * then nothing is left to do ("over").
+ * A Pod is synced until it must terminate. Then its containers are stopped ("ending"), its resources are released
+ * ("cleaning"), and the worker is finished ("over").
  */
 export type Stage = "sync" | "ending" | "cleaning" | "over"
 
-/** What the kubelet has said of a Pod, and what of that the server has. Frozen. */
+/**
+ * The status that the kubelet has generated for a Pod, and the version that it last wrote to the API server. Frozen.
+ */
 export interface Said {
   readonly status: PodStatus
-  /** The server's status after our last write; undefined once our watch has shown it. */
+  /** The status returned by the last write; undefined once the watch has delivered it. */
   readonly written: PodStatus | undefined
   readonly writtenRevision: string
 }
 
-/** What a flow that waits for hooks still waits for, by containers, and what has failed; see {@link Hooks}. `words` begin what is said of a failure. Frozen. */
+/** The containers whose hooks a flow is still waiting for, and the failures so far; see {@link Hooks}. Frozen. */
 export interface HookWait {
   readonly uid: string
   readonly left: readonly string[]
@@ -71,32 +75,40 @@ export interface FailedHook {
 export interface PodsState {
   readonly informer: Informer
   readonly workers: Table<string, Worker>
-  /** What the manifests on the node's disk ask for, and for which of them a write about its mirror Pod is under way; by "namespace/name". */
+  /**
+   * The static Pods from the manifests on disk, and those with a mirror Pod request in flight. Both are keyed by
+   * "namespace/name".
+   */
   readonly statics: Table<string, Pod>
   readonly mirrors: Table<string, true>
   readonly flows: Flows
-  /** Of a Pod and container: why its last start failed, as "uid/container". */
+  /** Why a container's last start failed, keyed by "uid/container". */
   readonly failures: Table<string, StartFailure>
-  /** Of restarts and of pulls. */
+  /** Back-offs for container restarts and for image pulls. */
   readonly backoffs: Backoffs
   readonly pullBackoffs: Backoffs
-  /** The last error of a pull that is backed off, as "uid/image". */
+  /** The last error of a pull that is in back-off, keyed by "uid/image". */
   readonly pullErrors: Table<string, string>
   readonly said: Table<string, Said>
-  /** Pods whose status is to be written, in order, and what is new of them; and the one that is being written. */
+  /**
+   * The queue of Pods whose status must be written, each with the cause of its change. `writing` is the one in flight.
+   */
   readonly unwritten: Table<number, { readonly uid: string; readonly cause: EventId }>
   nextUnwritten: number
   writing: string
-  /** Flows that wait for processes to end: by flow, the containers. */
+  /** The containers whose exit each flow is waiting for. */
   readonly endings: Table<number, readonly string[]>
-  /** Flows that wait for what containers do before they end. */
+  /** Flows that are waiting for lifecycle hooks. */
   readonly hooks: Table<number, HookWait>
   readonly probes: ProbeState
-  /** What the Pods refer to, and the tokens that they were given; by "uid/audience/seconds". */
+  /** The objects that Pods reference, and their service account tokens. Tokens are keyed by "uid/audience/seconds". */
   readonly objects: ObjectWatches
   readonly tokens: Table<string, Token>
   readonly tokenErrors: Table<string, string>
-  /** Where the grids of this kubelet's loops begin: looking at the runtime, and looking for work that is due. */
+  /**
+   * The times from which the ticks of two loops are counted: the PLEG relist, and the check for Pods that are due for a
+   * sync.
+   */
   inspectOrigin: Micros
   workOrigin: Micros
 }

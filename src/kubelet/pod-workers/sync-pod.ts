@@ -11,8 +11,8 @@ const networkMessage =
   "network is not ready: container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized"
 
 /**
- * One turn for a Pod that is to run: says what it sees, then does what is missing, in the order of a kubelet: sandbox, init
- * containers, containers. Finite; what comes later is another turn. Upstream: SyncPod of the kubelet and of its runtime manager.
+ * One sync of a Pod that should be running. Reports its status, then creates whatever is missing: the sandbox, init
+ * containers, containers. Later work needs another sync. Upstream: SyncPod of the kubelet and of its runtime manager.
  */
 export function* syncPod({ delays }: { readonly delays: Delays }): Turn {
   const { phase } = yield* ask<{ phase: string }>({ type: "status", ended: false })
@@ -35,7 +35,7 @@ export function* syncPod({ delays }: { readonly delays: Delays }): Turn {
   return { changed, ended: false, failure: started.failure ?? (resized?.ok === false ? { type: "error" } : undefined) }
 }
 
-/** Ends what is not to run any more. True where something was. */
+/** Stops the containers that should no longer run. Returns whether it stopped any. */
 function* clearAway({ pod, runtime, actions }: View, delays: Delays): Turn<boolean> {
   if (actions.toReset.length > 0) {
     for (const { id, container, kill } of actions.toReset)

@@ -9,11 +9,14 @@ import type { SyncFailure } from "./resync.ts"
 import type { PulledImage } from "../../containers/runtime/cri.ts"
 import type { RuntimePod } from "../../containers/runtime/records.ts"
 
-/** What a turn of a Pod's worker asks of its kubelet. What the kubelet asks its runtime for takes the time that is given, and can fail: the answer is a Result. */
+/**
+ * A request from a Pod's sync flow to its kubelet. Requests that call the runtime take the given time and can fail, so
+ * they return a Result.
+ */
 export type PodAsk =
   | { readonly type: "look" }
   | { readonly type: "status"; readonly ended: boolean }
-  /** The sandbox stands: only the condition that says so changes yet. */
+  /** The sandbox is ready. Updates only the PodReadyToStartContainers condition. */
   | { readonly type: "sandbox status" }
   | { readonly type: "last words" }
   | {
@@ -36,10 +39,10 @@ export type PodAsk =
       readonly setting: Setting
       readonly micros: Micros
     }
-  /** The environment of a container, and what it sees of volumes; or why it can't be made. */
+  /** Builds a container's environment and volume mounts, or returns an error. */
   | { readonly type: "configure"; readonly container: string }
   | { readonly type: "failure"; readonly container: string; readonly reason: string; readonly message: string }
-  /** Its process runs; then what it wanted to do first is done, too. */
+  /** "runs": the container's process has started. "started": its postStart hook has finished too. */
   | { readonly type: "runs" | "started"; readonly container: string }
   | { readonly type: "hold off"; readonly container: string }
   | { readonly type: "reset"; readonly ids: readonly string[] }
@@ -48,36 +51,36 @@ export type PodAsk =
   | { readonly type: "end probes" }
   /** Applies new requests and limits to running containers. */
   | { readonly type: "resize" }
-  /** Mounts the Pod's volumes, as far as that can be done now, and brings them up to date; see {@link Mounted}. */
+  /** Mounts the Pod's volumes that can be mounted now, and updates their contents; see {@link Mounted}. */
   | { readonly type: "mount" }
-  /** Until an attach or a mount may have finished, or for so long. */
+  /** Waits until an attach or a mount may have finished, or for `micros`. */
   | { readonly type: "await mount"; readonly micros: Micros }
   | { readonly type: "unsimulated volumes" }
   | { readonly type: "remove volumes" }
-  /** Until all that the Pod refers to is known, or for a second. */
+  /** Waits until all objects that the Pod references have been read, or for one second. */
   | { readonly type: "objects" }
-  /** Fetches the next of its service account's tokens that is due: true where there was one. */
+  /** Fetches the next service account token that is due. Returns true if there was one. */
   | { readonly type: "token" }
   | { readonly type: "until ended"; readonly ids: readonly string[]; readonly micros: Micros }
-  /** Does what containers ask for around their lives, until all is over or for so long; gives what has failed. */
+  /** Runs lifecycle hooks until they finish or time out. Returns the failed hooks. */
   | ({ readonly type: "hooks" } & Hooks)
   | { readonly type: "pull"; readonly image: string }
 
 export type Turn<Result = TurnResult> = Flow<PodAsk, Result>
 
-/** What came of a turn: whether something was changed, the Pod has come to its end, or why it did not reach its aim. */
+/** The result of a sync: whether it changed anything, whether the Pod has terminated, and why it failed. */
 export interface TurnResult {
   readonly changed: boolean
   readonly ended: boolean
   readonly failure: SyncFailure | undefined
 }
 
-/** What a turn sees when it looks. */
+/** A snapshot of a Pod, its runtime state and the actions to take. */
 export interface View {
   readonly pod: Pod
   readonly runtime: RuntimePod
   readonly actions: PodActions
-  /** Whether the node has a range of addresses for its Pods. */
+  /** Whether the node's Pod network is ready for this Pod. */
   readonly networkReady: boolean
   readonly now: Micros
 }
@@ -85,7 +88,7 @@ export interface View {
 /** An image that a container runs or mounts. */
 export type ImageSource = Pick<Container, "image" | "imagePullPolicy">
 
-/** What a kubelet knows of the image that a container wants. */
+/** The state of a container's image on this node. */
 export type ImageView =
   | { readonly type: "invalid"; readonly error: string }
   | { readonly type: "present"; readonly full: string; readonly sizeBytes: number }
@@ -95,7 +98,7 @@ export type ImageView =
 
 export const settledTurn: TurnResult = Object.freeze({ changed: false, ended: false, failure: undefined })
 
-/** Asks, and takes the answer for what the asker knows it to be. */
+/** Yields a request, and casts its result to the type that the caller expects. */
 export function* ask<T>(what: PodAsk | KernelAsk): Flow<PodAsk, T> {
   return (yield what) as T
 }

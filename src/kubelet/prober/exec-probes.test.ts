@@ -5,7 +5,7 @@ import { ClusterScript } from "../../testing/transcript.ts"
 
 const path = "/api/v1/namespaces/default/pods"
 
-/** What comes of a container that is probed for readiness by a script. */
+/** Runs a Pod whose readiness probe is the given shell script, and returns its transcript. */
 function probed(
   script: string,
   probe: object,
@@ -32,7 +32,7 @@ function probed(
 const isReady = ({ script }: PodStory): boolean =>
   (script.object("pods/default/web")?.["status"] as PodStatus | undefined)?.containerStatuses?.[0]?.ready ?? false
 
-it("a probe's command that takes longer than it may fails, and is ended", () => {
+it("an exec probe that exceeds its timeout fails, and its command is killed", () => {
   const { story, lines } = probed("sleep 3600", { timeoutSeconds: 2, periodSeconds: 5 }, 30)
   expect(isReady(story)).toBe(false)
   expect(lines.filter((line) => line.includes("Unhealthy"))[0]).toMatch(
@@ -45,6 +45,6 @@ it("a probe's command that takes longer than it may fails, and is ended", () => 
   expect(state?.runs.active.size).toBeLessThanOrEqual(1)
 })
 
-it("a probe that takes longer than its period is waited for, and not asked again meanwhile", () => {
+it("a probe that takes longer than its period is not run again until it finishes", () => {
   expect(isReady(probed("sleep 4", { timeoutSeconds: 6, periodSeconds: 1 }, 12).story)).toBe(true)
 })

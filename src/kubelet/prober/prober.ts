@@ -14,23 +14,26 @@ import { everyContainer } from "../kuberuntime/restart-policy.ts"
 import { refusedCall, tellRuntime } from "../kuberuntime/runtime-client.ts"
 import { latest, podIn, processIn } from "../../containers/runtime/records.ts"
 
-/** A prober's turn, on its grid or because it was prompted; or the time for an answer is over. */
+/** Timer for a periodic probe, a probe triggered by a Pod sync, or a probe's timeout. */
 interface ProbeTimer extends Body {
   readonly type: "probe/turn" | "probe/prompted" | "probe/late"
   readonly key: string
 }
 
-/** How long a prompted probe takes to reach its process: the status that was worked out meanwhile is on its way before the answer comes. */
+/**
+ * The delay of a triggered probe, so that the status computed by the same sync is sent before the probe's result
+ * arrives.
+ */
 const promptMicros = millis(2)
 
-/** What a probe found, for whoever keeps the Pod: whether something turned, and what is to be told. */
+/** The outcome of a probe for the Pod worker: whether the result changed, and the Event to record. */
 export interface Finding {
   readonly uid: string
   readonly turned: boolean
   readonly event: { readonly container: string; readonly message: string } | undefined
 }
 
-/** What holds of a container that was not asked yet. */
+/** The results of a container that has not been probed yet. */
 const initial: Readonly<Record<ProbeKind, ProbeWorker["result"]>> = {
   startup: undefined,
   liveness: "success",
@@ -46,7 +49,7 @@ export const isProbeOutcome = ({ tag }: Outcome): boolean => tag.startsWith("pro
 const probeOf = (container: Container, kind: ProbeKind): Probe | undefined =>
   kind === "startup" ? container.startupProbe : kind === "liveness" ? container.livenessProbe : container.readinessProbe
 
-/** Every probe of the Pod has its prober; those of containers that run take turns. */
+/** Creates a probe worker for each of the Pod's probes, and schedules those of running containers. */
 export function ensureProbes(state: KubeletState, context: Context, { uid, pod }: Worker): void {
   const { probes } = state.pods
   for (const container of everyContainer(pod.spec)) {
@@ -89,11 +92,14 @@ export function ensureProbes(state: KubeletState, context: Context, { uid, pod }
   }
 }
 
-/** The first turn on the prober's own grid at which the initial delay is over. */
+/** The worker's first periodic tick after the initial delay. */
 const firstTurn = ({ origin }: ProbeWorker, probe: Probe, startedAt: Micros, now: Micros): Micros =>
   nextOnGrid(origin, periodOf(probe), Math.max(now, startedAt + seconds(probe.initialDelaySeconds ?? 0) - 1) as Micros)
 
-/** Whenever a Pod is synced, readiness is asked for at once of containers that have started and are not ready. Upstream: UpdatePodStatus of the prober's manager. */
+/**
+ * On every Pod sync, triggers the readiness probes of containers that have started and are not ready. Upstream:
+ * UpdatePodStatus of the prober's manager.
+ */
 export function promptReadiness(state: KubeletState, context: Context, { uid, pod }: Worker): void {
   for (const { name, readinessProbe } of everyContainer(pod.spec)) {
     const key = probeKey(uid, name, "readiness")
@@ -115,7 +121,7 @@ export function promptReadiness(state: KubeletState, context: Context, { uid, po
 
 const periodOf = ({ periodSeconds }: Probe): Micros => seconds(periodSeconds ?? 10)
 
-/** A prober that has its answer only goes round. */
+/** Schedules the next probe. After a success it is periodic work and records no cause. */
 function arm(context: Context, key: string, at: Micros, result?: ProbeWorker["result"]): void {
   const timer: ProbeTimer = { type: "probe/turn", key }
   if (result === "success") context.round(`probe/${key}`, at, timer)
@@ -144,7 +150,7 @@ function askingOf({ pods }: KubeletState, { disk }: Context, key: string): Askin
   )
 }
 
-/** A prober's turn: it asks the process, unless the container has gone or something keeps it. */
+/** Handles a probe timer: runs the probe, unless the container is gone or the probe must wait. */
 export function probeTurn(state: KubeletState, context: Context, { key, type }: ProbeTimer): Finding | undefined {
   const { pods } = state
   const asking = askingOf(state, context, key)
@@ -164,9 +170,9 @@ export function probeTurn(state: KubeletState, context: Context, { key, type }: 
     )
   const startup = pods.probes.workers.get(probeKey(worker.uid, worker.container, "startup"))
   if (worker.onHold || (worker.kind === "startup" && worker.result === "success")) return undefined
-  // Its grid begins anew with a prompt.
+  // A triggered probe restarts the period.
   const own = isPrompted ? put(state, key, { ...worker, isNew: false, origin: context.now }) : worker
-  // That a container is not ready before it was asked is news, too: its Pod is synced once more.
+  // The initial not-ready result also counts as a change, so the Pod is synced once more.
   const news = isPrompted && worker.isNew ? { uid: worker.uid, turned: true, event: undefined } : undefined
   arm(context, key, nextOnGrid(own.origin, periodOf(probe), context.now), worker.result)
   if (worker.kind !== "startup" && startup && startup.result !== "success") return news
@@ -175,7 +181,7 @@ export function probeTurn(state: KubeletState, context: Context, { key, type }: 
     if (context.armed(`late/${key}`) === undefined) expect(context, key, probe)
     return news
   }
-  // A prober waits for its answer, at most for the time that it gives it.
+  // Only one probe is in flight at a time, until it completes or times out.
   if (worker.asking) return news
   const asked = put(state, key, {
     ...own,
@@ -187,13 +193,13 @@ export function probeTurn(state: KubeletState, context: Context, { key, type }: 
   return news
 }
 
-/** An answer that has not come when its time is over is a failure. */
+/** Arms the timeout, after which the probe counts as failed. */
 function expect(context: Context, key: string, probe: Probe): void {
   const late: ProbeTimer = { type: "probe/late", key }
   context.round(`late/${key}`, (context.now + timeoutOf(probe)) as Micros, late)
 }
 
-/** Whether the initial delay is not over. */
+/** Whether the probe's initial delay is still running. */
 const isEarly = (
   { disk, now }: Context,
   { initialDelaySeconds = 0 }: Probe,
@@ -239,7 +245,7 @@ function send(
   if (!isPatient(target)) expect(context, key, probe)
 }
 
-/** The process has answered. */
+/** Handles the response to a probe. */
 export function hearProbe(
   state: KubeletState,
   context: Context,
@@ -251,7 +257,7 @@ export function hearProbe(
   const { probe, target } = asking
   const worker = put(state, key, { ...asking.worker, asking: false })
   context.cancel(`late/${key}`)
-  // No command can be run without a runtime: that says nothing of the container.
+  // An exec probe cannot run without the runtime, so this is not a failure of the container.
   if (target.type === "exec" && result.type === "refused")
     return {
       uid: worker.uid,
@@ -263,13 +269,16 @@ export function hearProbe(
     }
   const { ok, words } = judge(result, target, probe)
   const finding = found(state, context, key, worker, probe, ok, words)
-  // All is well and will stay so: asking on would find nothing until the process says so, ends or is frozen.
+  // The probe will keep succeeding, so stop probing until the process reports a change, exits or is frozen.
   if (ok && steady && probeResult(state, worker.uid, worker.id, worker.kind) === "success")
     context.cancel(`probe/${key}`)
   return finding
 }
 
-/** A process's answers have changed, or it was frozen or thawed: its probers take their turns again, and hear at once what was held back. */
+/**
+ * Restarts the probes of a process whose responses changed, or that was frozen or thawed. After a thaw, a pending probe
+ * runs immediately.
+ */
 export function wakeProbes(state: KubeletState, context: Context, actor: number, isThawed: boolean): void {
   for (const [key, worker] of state.pods.probes.workers.entries()) {
     if (worker.id === "" || processIn(context.disk, worker.uid, worker.id) !== actor) continue
@@ -287,7 +296,7 @@ export function wakeProbes(state: KubeletState, context: Context, actor: number,
 
 const timeoutOf = ({ timeoutSeconds }: Probe): Micros => seconds(timeoutSeconds ?? 1)
 
-/** The host itself accepts connections to a frozen process. */
+/** The host's kernel accepts TCP connections even for a frozen process. */
 const isPatient = (target: ProbeTarget): boolean => target.type === "connect"
 
 function lateWords(target: ProbeTarget, probe: Probe): string {
@@ -335,7 +344,10 @@ function refused(target: ProbeTarget, probe: Probe): string {
   return `Get "${target.url}": dial tcp ${target.url.replace(/^\w+:\/\/([^/?]*).*$/, "$1")}: connect: connection refused`
 }
 
-/** Counts an answer; it holds once it has come often enough in a row. Upstream: doProbe of the prober's workers. */
+/**
+ * Records a probe's outcome. The result changes once the success or failure threshold is reached. Upstream: doProbe of
+ * the prober's workers.
+ */
 function found(
   state: KubeletState,
   context: Context,
@@ -349,7 +361,7 @@ function found(
   const inARow = worker.last === answer ? worker.inARow + 1 : 1
   const enough = inARow >= (ok ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3))
   const turned = enough && worker.result !== answer
-  // A container that is about to be ended is not asked again.
+  // A container that is about to be killed is not probed again.
   const onHold = enough && !ok && worker.kind !== "readiness"
   put(state, key, {
     ...worker,
@@ -381,7 +393,7 @@ function found(
 
 const nameOf = ({ kind }: ProbeWorker): string => `${kind.charAt(0).toUpperCase()}${kind.slice(1)}`
 
-/** What a prober holds of an instance. */
+/** The current probe result of a container instance. */
 export function probeResult(
   { pods }: KubeletState,
   uid: string,
@@ -392,7 +404,7 @@ export function probeResult(
   return worker?.result
 }
 
-/** What statuses show of the probes of a Pod. */
+/** A Pod's probe results, for its container statuses. */
 export function probeView(state: KubeletState, uid: string): ProbeView {
   const holds = (container: Container, id: string, kind: ProbeKind): boolean | undefined =>
     probeOf(container, kind) ? probeResult(state, uid, id, kind) === "success" : undefined
@@ -402,7 +414,7 @@ export function probeView(state: KubeletState, uid: string): ProbeView {
   }
 }
 
-/** The Pod is not probed any more. */
+/** Stops all of a Pod's probes. */
 export function forgetProbes({ pods }: KubeletState, context: Context, uid: string): void {
   for (const key of pods.probes.workers.keys(`${uid}/`, `${uid}0`)) {
     pods.probes.workers.delete(key)

@@ -3,27 +3,27 @@ import type { Micros } from "../../base/time.ts"
 
 export type ProbeKind = "readiness" | "liveness" | "startup"
 
-/** The prober of one container and kind. Replaced in the table. */
+/** The worker for one probe of one container. Updates replace it in the table. */
 export interface ProbeWorker {
   readonly uid: string
   readonly container: string
   readonly kind: ProbeKind
-  /** The instance that the findings are about; empty before the first look. */
+  /** The ID of the container instance being probed; empty until one is running. */
   readonly id: string
-  /** What holds: undefined while nothing is known. */
+  /** The current result; undefined until there is one. */
   readonly result: "success" | "failure" | undefined
-  /** The last answers of one kind in a row. */
+  /** The last outcome, and how many times in a row it has occurred. */
   readonly last: "success" | "failure" | undefined
   readonly inARow: number
-  /** It has failed, and waits until the container is another one. */
+  /** The probe has failed, and is paused until the container is replaced. */
   readonly onHold: boolean
-  /** It has not been prompted since its container is another one. */
+  /** No sync has triggered the probe since the container instance changed. */
   readonly isNew: boolean
-  /** Where its grid begins: when the Pod came to the node, or it was last prompted. */
+  /** The time from which periods are counted: when the Pod arrived on the node, or the last triggered probe. */
   readonly origin: Micros
-  /** Answers to earlier questions are late. */
+  /** Numbers the probes, so that late responses to earlier ones are ignored. */
   readonly attempt: number
-  /** Whether a command runs whose end is waited for. */
+  /** Whether a probe is in flight. */
   readonly asking: boolean
 }
 

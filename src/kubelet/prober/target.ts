@@ -1,7 +1,7 @@
 import type { Container, Probe } from "../../api/kinds/core/pod/types.ts"
 import type { WebRequest } from "../../net/web.ts"
 
-/** What a probe asks of a container's process. */
+/** A probe's handler, with its address and port resolved. */
 export type ProbeTarget =
   | { readonly type: "exec"; readonly argv: readonly string[] }
   | {
@@ -15,7 +15,7 @@ export type ProbeTarget =
   | { readonly type: "connect" | "health"; readonly port: number; readonly address: string }
   | { readonly type: "invalid"; readonly error: string }
 
-/** The number of a port that may be given by name; undefined where it is none. Upstream: ResolveContainerPort. */
+/** Resolves a numeric or named port. Returns undefined if it is invalid. Upstream: ResolveContainerPort. */
 export function portOf(port: number | string | undefined, container: Pick<Container, "ports">): number | undefined {
   if (port === undefined) return undefined
   const named = typeof port === "string" ? container.ports?.find(({ name }) => name === port)?.containerPort : undefined
@@ -23,7 +23,7 @@ export function portOf(port: number | string | undefined, container: Pick<Contai
   return number > 0 && number < 65_536 ? number : undefined
 }
 
-/** As Go prints the URL that an HTTP probe gets. */
+/** The URL of an HTTP probe, formatted as Go does. */
 export function urlOf(scheme: string, host: string, port: number, path: string): string {
   const address = host.includes(":") ? `[${host}]` : host
   const rest = path === "" || path.startsWith("/") || path.startsWith("?") ? path : `/${path}`
@@ -40,7 +40,6 @@ export function customHeaders(httpGet: Probe["httpGet"]): CustomHeaders {
   return { headers, ...(host ? { host: host.replace(/:\d+$/, "") } : {}), ...(agent ? { agent } : {}) }
 }
 
-/** What the probe asks, and of whom. */
 export function targetOf(
   { exec, httpGet, tcpSocket, grpc }: Probe,
   container: Container,

@@ -13,14 +13,18 @@ import { podIn, processIn } from "../../containers/runtime/records.ts"
 import { isSet, plainText, podOf, type Asked } from "./request.ts"
 import { streamKey, type Follower } from "./state.ts"
 
-/** Answers with what a container has said, or tells what it says until it ends. Upstream: the kubelet's getContainerLogs. */
+/**
+ * Serves a container's log, streaming it until the container exits if `follow` is set. Upstream: the kubelet's
+ * getContainerLogs.
+ */
 export function containerLogs(state: KubeletState, context: Context, stream: Handle, asked: Asked): void {
   const found = logOf(state, context, asked)
   if ("status" in found) return respond(context, state.net, stream, plainText(found.status, found.message))
   const { uid, container } = found
   const part = partOf(asked, context)
   const running = processIn(context.disk, uid, container) !== undefined
-  // The runtime writes lines: what has no end yet, as a prompt, is not in its file before there is one, or the process ends.
+  // The runtime writes whole lines. An unfinished line, such as a prompt, is not in the log until its newline or the
+  // process exits.
   const written = running ? { ...part, until: plus(context.now, micros(1)) } : part
   if (!isSet(asked, "follow"))
     return respond(
@@ -41,21 +45,21 @@ export function containerLogs(state: KubeletState, context: Context, stream: Han
   state.server.followers.set(streamKey(stream), follower)
   tell(state, context, follower, running ? { ...part, until: context.now } : part)
   if (!running) return stop(state, context, follower)
-  // It has had as much as it wanted: nobody is to be told of more.
+  // The follower has already reached limitBytes.
   if (!state.server.followers.has(streamKey(stream))) return
   context.disk.write(followersKey(container), true)
-  // What is said in this same instant is told in the next.
+  // Output written in this same microsecond is sent in the next.
   const grown: LogGrown = { type: "log/grown", binding: processWatch, container }
   context.timer(`log/${container}`, plus(context.now, micros(1)), grown)
 }
 
-/** A container has said something that somebody waits for. */
+/** Sends a container's new output to its followers. */
 export function logGrown(state: KubeletState, context: Context, container: string): void {
   for (const follower of followersIn(state, container))
     tell(state, context, follower, { from: follower.from, until: context.now })
 }
 
-/** A container has ended: who follows its log is told the rest, and that this is all. */
+/** A container has exited: sends the rest of its log to its followers and closes their streams. */
 export function logEnded(state: KubeletState, context: Context, container: string): void {
   for (const follower of followersIn(state, container)) {
     tell(state, context, follower, { from: follower.from })
@@ -63,19 +67,19 @@ export function logEnded(state: KubeletState, context: Context, container: strin
   }
 }
 
-/** Ends what is told of containers that are not there any more. */
+/** Closes the log streams of containers that no longer run. */
 export function followersLeft(state: KubeletState, context: Context): void {
   for (const { uid, container } of state.server.followers.values())
     if (processIn(context.disk, uid, container) === undefined) logEnded(state, context, container)
 }
 
-/** Somebody does not listen any more. */
+/** Handles a client that has closed its log stream. */
 export function unfollow(state: KubeletState, context: Context, stream: Handle): void {
   const follower = state.server.followers.get(streamKey(stream))
   if (follower) forget(state, context, follower)
 }
 
-/** Nobody follows anything of a kubelet that has just started. */
+/** Clears the follower markers on disk, since a newly started kubelet has no open streams. */
 export function forgetFollowers({ disk }: Context): void {
   for (const key of Array.from(disk.entries(followersRoot, `${followersRoot}~`), ([each]) => each)) disk.remove(key)
 }
@@ -112,7 +116,7 @@ interface Refusal {
   readonly message: string
 }
 
-/** Which instance of a container is meant; or why there is none, in the kubelet's words. */
+/** The container instance that a log request refers to, or the kubelet's error. */
 function logOf(
   state: KubeletState,
   { disk }: Context,
@@ -126,7 +130,7 @@ function logOf(
     return { status: 404, message: `container "${asked.container}" not found in pod "${asked.pod}"\n` }
   const id = instanceOf(pods.said.get(uid)?.status ?? pod.status, asked)
   if (typeof id !== "string") return id
-  // The runtime is asked where the log is.
+  // The kubelet needs the runtime to locate the log.
   if (runtime.lostAt !== undefined || !podIn(disk, uid).containers.some((record) => record.id === id))
     return { status: 400, message: `unable to retrieve container logs for ${id}` }
   return { uid, container: id }
@@ -135,7 +139,7 @@ function logOf(
 const containersOf = ({ spec }: Pod): readonly string[] =>
   [...everyContainer(spec), ...(spec.ephemeralContainers ?? [])].map(({ name }) => name)
 
-/** The instance by what the Pod's status says. Upstream: validateContainerLogStatus. */
+/** Picks the container instance from the Pod's status. Upstream: validateContainerLogStatus. */
 export function instanceOf(
   { containerStatuses = [], initContainerStatuses = [], ephemeralContainerStatuses = [] }: PodStatus,
   asked: Asked,
@@ -167,7 +171,7 @@ const waitingWords: Readonly<Record<string, string>> = {
 function partOf(asked: Asked, { now, epochMicros }: Context): LogPart {
   const number = (name: string): number | undefined => {
     const text = first(asked.query, name)
-    // The API server has checked them; but the port can be asked without it.
+    // The API server validates these parameters, but clients can also reach the kubelet's port directly.
     return text !== undefined && /^\d{1,15}$/.test(text) ? Number(text) : undefined
   }
   const [tailLines, limitBytes, sinceSeconds, sinceTime] = [

@@ -13,7 +13,10 @@ const tagStart = "exec/"
 
 export const isExecOutcome = ({ tag }: Outcome): boolean => tag.startsWith(tagStart)
 
-/** Runs a command in a container and joins whoever asks with it. Upstream: the kubelet's getExec, and the runtime's streaming server. */
+/**
+ * Runs a command in a container and connects the client's stream to it. Upstream: the kubelet's getExec, and the
+ * runtime's streaming server.
+ */
 export function exec(state: KubeletState, context: Context, stream: Handle, asked: Asked): void {
   join(
     state,
@@ -29,12 +32,15 @@ export function exec(state: KubeletState, context: Context, stream: Handle, aske
   )
 }
 
-/** Joins whoever asks with the container's own process, until that ends or they leave. Upstream: the kubelet's getAttach. */
+/**
+ * Connects the client to the container's main process, until it exits or the client disconnects. Upstream: the
+ * kubelet's getAttach.
+ */
 export function attach(state: KubeletState, context: Context, stream: Handle, asked: Asked): void {
   join(state, context, stream, asked, { type: "container/attach" }, 0)
 }
 
-/** `code`: what is told where the container ends first. */
+/** `code` is the exit code to report if the container exits first. */
 function join(
   state: KubeletState,
   context: Context,
@@ -72,7 +78,7 @@ function join(
   ask(context, execution, words)
 }
 
-/** A command has said something, or is over. */
+/** Handles a command's output or exit. */
 export function hearExec(state: KubeletState, context: Context, { tag, result }: Outcome): void {
   const execution = state.server.executions.get(tag)
   if (!execution) return
@@ -84,7 +90,7 @@ export function hearExec(state: KubeletState, context: Context, { tag, result }:
     over(state, context, execution, { type: "failed", message: missing(result.file, tag, context) })
 }
 
-/** As containerd and runc tell it; the name is that of the execution, which never began. */
+/** The error from containerd and runc for a missing executable. It includes the ID of the exec that failed to start. */
 function missing(file: string, tag: string, context: Context): string {
   const why = file.includes("/") ? `stat ${file}: no such file or directory` : "executable file not found in $PATH"
   const failure = `OCI runtime exec failed: exec failed: unable to start container process: exec: "${file}": ${why}: unknown`
@@ -92,7 +98,7 @@ function missing(file: string, tag: string, context: Context): string {
   return `Internal error occurred: error executing command in container: failed to exec in container: failed to start exec "${fingerprint(`${context.hostName}/${context.incarnation}/${tag}`, 4)}": ${failure}`
 }
 
-/** What somebody types for a command. */
+/** Forwards the client's stdin to the command. */
 export function execInput({ server }: KubeletState, context: Context, stream: Handle, items: readonly ExecUp[]): void {
   const execution = server.executions.get(server.executionOf.get(streamKey(stream)) ?? "")
   const text = items.map((item) => (item.type === "stdin" ? item.text : "")).join("")
@@ -100,7 +106,7 @@ export function execInput({ server }: KubeletState, context: Context, stream: Ha
     ask(context, execution, { type: "container/input", text, over: items.some(({ type }) => type === "eof") })
 }
 
-/** Whoever asked is gone: what runs for them is ended. */
+/** The client has disconnected: hangs up its command. */
 export function hangUpExec(state: KubeletState, context: Context, stream: Handle): void {
   const execution = state.server.executions.get(state.server.executionOf.get(streamKey(stream)) ?? "")
   if (!execution) return
@@ -108,7 +114,7 @@ export function hangUpExec(state: KubeletState, context: Context, stream: Handle
   ask(context, execution, { type: "container/hangup" })
 }
 
-/** A container has ended, and what was executed in it. */
+/** Ends the exec sessions of a container that has exited. */
 export function executionsEnded(state: KubeletState, context: Context, container: string): void {
   for (const execution of state.server.executions.values())
     if (execution.container === container) over(state, context, execution, { type: "exit", code: execution.code })

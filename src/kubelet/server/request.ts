@@ -3,7 +3,7 @@ import type { HttpResponse } from "../../net/http.ts"
 import type { KubeletState } from "../kubelet-state.ts"
 import type { Worker } from "../pod-workers/state.ts"
 
-/** What is asked of a container: words of a path, and the query. */
+/** A request about a container: the segments of its path, and its query. */
 export interface Asked {
   readonly namespace: string
   readonly pod: string
@@ -11,7 +11,7 @@ export interface Asked {
   readonly query: Query
 }
 
-/** The Pod that is meant, as long as its object is there. */
+/** The worker of the requested Pod, unless the Pod has been deleted. */
 export const podOf = ({ pods }: KubeletState, { namespace, pod: name }: Asked): Worker | undefined =>
   pods.workers
     .values()
@@ -22,5 +22,5 @@ export const isSet = ({ query }: Asked, name: string): boolean => first(query, n
 export const plainText = (status: number, body: string): HttpResponse =>
   Object.freeze({ status, headers: Object.freeze({ "content-type": "text/plain" }), body })
 
-/** The head of a two-way stream. */
+/** The response that opens a bidirectional stream. */
 export const switchingProtocols: HttpResponse = Object.freeze({ status: 101, headers: Object.freeze({}), body: "" })

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
 import { Laptop } from "../../testing/laptop.ts"
 
-it("answers whoever asks a kubelet's port with a badly escaped path or query, and goes on", () => {
+it("the kubelet's server handles a badly escaped path or an invalid query, and keeps serving", () => {
   const laptop = new Laptop()
   laptop.ask(
     "kubectl apply -f -",

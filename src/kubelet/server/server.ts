@@ -15,13 +15,13 @@ import { statusPage } from "./status-pages.ts"
 /** The port of every kubelet's server. */
 const kubeletPort = 10_250
 
-/** Begins to listen. Where another kubelet has the port, this one ends. */
+/** Starts listening. Exits if another kubelet already has the port. */
 export function openServer(context: Context): void {
   if (!listen(context, kubeletPort)) context.exit(1)
   forgetFollowers(context)
 }
 
-/** Takes what comes over connections to the kubelet's port; false where it came over another. */
+/** Handles a delivery on a connection to the kubelet's port. Returns false for any other connection. */
 export function onServed(state: KubeletState, context: Context, delivery: Delivery): boolean {
   if (delivery.type === "request") serve(state, context, delivery.handle, delivery.payload as HttpRequest)
   else if (delivery.type === "upload") {
@@ -59,7 +59,9 @@ function serve(state: KubeletState, context: Context, stream: Handle, { method, 
   route(state, context, stream, { namespace, pod, container, query: parseQuery(query) })
 }
 
-/** What is badly escaped stands for itself: such a path leads nowhere. Anybody who reaches the port may send one. */
+/**
+ * Invalid escapes are left as they are, so the path matches nothing. Any client that reaches the port can send them.
+ */
 function unescaped(text: string): string {
   try {
     return decodeURIComponent(text)

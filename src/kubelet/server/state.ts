@@ -2,11 +2,11 @@ import { Table } from "../../base/table.ts"
 import type { Micros } from "../../base/time.ts"
 import type { Handle } from "../../net/rpc.ts"
 
-/** What a kubelet's own server has open. */
+/** The open streams of a kubelet's server. */
 export interface KubeletServer {
-  /** Who follows logs, by connection and stream. */
+  /** Clients that follow logs, by connection and stream. */
   readonly followers: Table<string, Follower>
-  /** Commands that are executed in containers, by the tag under which their process is asked; and the tag by connection and stream. */
+  /** Exec sessions by the tag of their runtime call, and the tags by connection and stream. */
   readonly executions: Table<string, Execution>
   readonly executionOf: Table<string, string>
   nextExecution: number
@@ -14,25 +14,25 @@ export interface KubeletServer {
   readonly forwards: Table<string, { readonly stream: Handle; readonly uid: string; readonly sandbox: string }>
 }
 
-/** Somebody who is told what a container goes on to say. Frozen. */
+/** A client that follows a container's log. Frozen. */
 export interface Follower {
   readonly stream: Handle
   readonly uid: string
   readonly container: string
-  /** Lines that ended before are told. */
+  /** Lines completed before this time have been sent. */
   readonly from: Micros
   readonly timestamps: boolean
-  /** How much more is wanted. */
+  /** The remainder of limitBytes. */
   readonly bytesLeft: number | undefined
 }
 
-/** A command in a container, and who asked for it. Frozen. */
+/** An exec or attach session, and its client's stream. Frozen. */
 export interface Execution {
   readonly stream: Handle
   readonly tag: string
   readonly uid: string
   readonly container: string
-  /** What it ends with where its container does. */
+  /** The exit code to report if the container exits first. */
   readonly code: number
 }
 

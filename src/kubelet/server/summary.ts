@@ -12,7 +12,9 @@ import { podsIn, type RuntimeContainer } from "../../containers/runtime/records.
 const nanosPerMilli = 1_000_000
 
 interface Used {
-  /** In billionths of a processor, over the period before the last look; and of a processor's seconds since the start. */
+  /**
+   * CPU usage in nanocores over the last sample period, and (`coreNanos`) in total core-nanoseconds since the start.
+   */
   readonly nanos: number
   readonly coreNanos: number
   readonly bytes: number
@@ -20,8 +22,8 @@ interface Used {
 }
 
 /**
- * What the node and its containers used at the kubelet's last look: its `/stats/summary`, as far as somebody reads it. No look takes place: what it
- * would have seen follows from what containers have computed. Upstream: pkg/kubelet/server/stats.
+ * The parts of `/stats/summary` that clients read: node and container usage at the kubelet's last sample. No sampling
+ * is simulated; the figures are derived from the work that containers have done. Upstream: pkg/kubelet/server/stats.
  */
 export function summaryOf({ config }: KubeletState, context: Context): Json {
   const at = lastSampleAt(context.now)
@@ -45,7 +47,7 @@ export function summaryOf({ config }: KubeletState, context: Context): Json {
   const sum = (of: (used: Used) => number): number => all.reduce((total, used) => total + of(used), 0)
   const fit = fitToNode(all, milliValue(config.size.cpu) * nanosPerMilli)
   const whole: Used = {
-    // There is no more than there is.
+    // Usage cannot exceed the node's capacity.
     nanos: Math.min(
       milliValue(config.size.cpu) * nanosPerMilli,
       sum(({ nanos }) => nanos) + systemUsage.milli * nanosPerMilli,
@@ -66,7 +68,7 @@ export function summaryOf({ config }: KubeletState, context: Context): Json {
   }
 }
 
-/** Undefined for a container that was not there yet when the kubelet looked. */
+/** Undefined for a container that started after the last sample. */
 function usedBy(
   context: Context,
   { id, image, startedAt = 0 as Micros }: RuntimeContainer,
@@ -87,7 +89,10 @@ function usedBy(
   }
 }
 
-/** Threads that compute without end are counted as if they had the node to themselves; they get what the others leave. */
+/**
+ * Busy-looping threads are counted as if they had the whole node, so they are scaled down to the CPU that the others
+ * leave.
+ */
 function fitToNode(all: readonly Used[], cpuNanos: number): (used: Used) => Used {
   const busy = sumOf(all, ({ nanos, isBusy }) => (isBusy ? nanos : 0))
   const left = Math.max(0, cpuNanos - (sumOf(all, ({ nanos }) => nanos) - busy))

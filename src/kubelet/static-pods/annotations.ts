@@ -2,7 +2,7 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { keyOf, type ApiObject } from "../../api/meta.ts"
 import type { PodsState, Worker } from "../pod-workers/state.ts"
 
-/** How a Pod says where it comes from, which manifest it is, and that it only shows what a kubelet runs from a file. */
+/** Annotations for a Pod's source, when its manifest was read, the manifest's hash, and the marker of a mirror Pod. */
 export const sourceAnnotation = "kubernetes.io/config.source"
 export const seenAnnotation = "kubernetes.io/config.seen"
 export const hashAnnotation = "kubernetes.io/config.hash"
@@ -11,23 +11,25 @@ export const mirrorAnnotation = "kubernetes.io/config.mirror"
 /** Whether a Pod comes from a manifest on its node's disk. */
 export const isStatic = (pod: Pod): boolean => pod.metadata.annotations?.[sourceAnnotation] === "file" && !isMirror(pod)
 
-/** Whether a Pod of the server is the picture of a static one. Ending it ends nothing. */
+/** Whether a Pod is the mirror of a static Pod. Deleting a mirror Pod stops no containers. */
 export const isMirror = ({ metadata }: Pod): boolean => metadata.annotations?.[mirrorAnnotation] !== undefined
 
-/** "namespace/name": what a static Pod and its picture share. */
+/** "namespace/name", the key that a static Pod and its mirror Pod share. */
 export const nameOf = (pod: Pod): string => keyOf(pod as ApiObject)
 
-/** Who looks after the static Pod of that name; while one ends and another is wanted, the one that ends. */
+/** The worker of the static Pod with this key. During a replacement, it is the worker of the terminating Pod. */
 export const staticWorker = ({ workers }: PodsState, key: string): Worker | undefined =>
   workers.values().find(({ pod }) => isStatic(pod) && nameOf(pod) === key)
 
-/** The picture that the server has under that name. */
+/** The mirror Pod with this key in the informer's cache. */
 export function mirrorAt({ informer }: PodsState, key: string): Pod | undefined {
   const object = informer.cache.get(key) as unknown as Pod | undefined
   return object && isMirror(object) ? object : undefined
 }
 
-/** What the server has of a worker's Pod; of a static one its picture, if there is one of this manifest. */
+/**
+ * The API object for a worker's Pod. For a static Pod, this is the mirror Pod of its current manifest, if one exists.
+ */
 export function servedPod(pods: PodsState, { pod, uid }: Worker): Pod | undefined {
   if (!isStatic(pod)) return pod
   const mirror = mirrorAt(pods, nameOf(pod))

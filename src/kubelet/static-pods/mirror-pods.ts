@@ -13,13 +13,13 @@ interface MirrorTag {
   readonly key: string
 }
 
-/** What could not be written is tried again. */
+/** The interval between retries of failed writes. */
 const retryPeriod = seconds(10)
 
 export const isMirrorTag = (tag: unknown): tag is MirrorTag =>
   typeof tag === "object" && tag !== null && "mirror" in tag
 
-/** Looks at all that the server shows of static Pods: those that are wanted, and those that were. */
+/** Syncs the mirror Pods of all static Pods, including those whose manifest is gone. */
 export function settleMirrors(state: KubeletState, context: Context): void {
   const { statics, informer } = state.pods
   const shown = informer.cache.keys().filter((key) => mirrorAt(state.pods, key))
@@ -27,8 +27,8 @@ export function settleMirrors(state: KubeletState, context: Context): void {
 }
 
 /**
- * Has the server show the static Pod of that name as it is: a picture that is being deleted, or is one of another manifest, is taken away
- * and made anew; one whose Pod has ended and is not wanted any more goes. None is made for a node that the server does not know.
+ * Syncs one mirror Pod. A mirror that is terminating or belongs to an older manifest is deleted and recreated. One
+ * whose static Pod is removed and has stopped is deleted. No mirror is created before the Node exists.
  */
 export function settleMirror(state: KubeletState, context: Context, key: string): void {
   const { pods } = state
@@ -81,18 +81,18 @@ function send(state: KubeletState, context: Context, tag: MirrorTag, request: Pa
   ask(context, state.net, state.client, state.asker, request, Object.freeze(tag))
 }
 
-/** The answer to a write. What came of it is told by the watch, which may have been quicker. */
+/** Handles the response to a write. The result arrives through the watch, possibly before this response. */
 export function hearMirror(state: KubeletState, context: Context, heard: Heard, { mirror, key }: MirrorTag): void {
   const { pods } = state
   pods.mirrors.delete(key)
   const status = heard.type === "answer" ? heard.response.status : 0
-  // A picture that is there already, or gone already, is as good.
+  // Conflict, or NotFound on a delete, counts as success.
   const isDone = (status >= 200 && status < 300) || status === 409 || (status === 404 && mirror === "delete")
   if (!isDone) return settleAt(context, key, nextOnGrid(pods.workOrigin, retryPeriod, context.now))
   if ((mirror === "create") === (mirrorAt(pods, key) !== undefined)) settleMirror(state, context, key)
 }
 
-/** The watch shows a picture: a new one is to be told how its Pod is. */
+/** Handles a watch event for a mirror Pod. A new mirror needs the static Pod's status written to it. */
 export function mirrorSeen(state: KubeletState, context: Context, mirror: Pod, before: Pod | undefined): void {
   const worker = staticWorker(state.pods, nameOf(mirror))
   if (!worker) return

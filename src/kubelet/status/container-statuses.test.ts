@@ -30,7 +30,7 @@ const before = (fields: Partial<ContainerStatus>): ContainerStatus => ({
   ...fields,
 })
 
-/** What is said of the only container: how often it was started anew, and how it ended before. */
+/** The restart count and the last exit code in the status of the only container. */
 function said(containers: readonly RuntimeContainer[], previous: ContainerStatus): readonly unknown[] {
   const input = {
     pod,
@@ -43,23 +43,28 @@ function said(containers: readonly RuntimeContainer[], previous: ContainerStatus
   return [status?.restartCount, status?.lastState?.terminated?.exitCode]
 }
 
-describe("a container that was started anew", () => {
+describe("a restarted container", () => {
   it.each([
     [
-      "says how the one before ended that the runtime still has",
+      "takes lastState from the previous instance in the runtime",
       [record({ restartCount: 1 }), record({ id: "a", state: "exited", exitCode: 4 })],
       before({ state: ended }),
       [1, 4],
     ],
-    ["says so on where the runtime has lost that one, and counts it", [record({})], before({ state: ended }), [1, 3]],
     [
-      "says on what was said of the one before",
+      "keeps the exit of an instance that the runtime lost, and counts it",
+      [record({})],
+      before({ state: ended }),
+      [1, 3],
+    ],
+    [
+      "keeps the lastState of the previous status",
       [record({})],
       before({ containerID: "b", restartCount: 2, lastState: ended, state: { running: {} } }),
       [2, 3],
     ],
     [
-      "counts on where a runtime that lost everything counts from nought",
+      "keeps its restart count when the runtime counts from zero again",
       [record({})],
       before({ restartCount: 5, state: { waiting: {} }, lastState: ended }),
       [5, 3],

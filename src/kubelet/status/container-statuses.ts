@@ -5,15 +5,15 @@ import type { RuntimeContainer, RuntimePod } from "../../containers/runtime/reco
 
 type State = NonNullable<ContainerStatus["state"]>
 
-/** Why the last try to start a container failed, as its status shows it. */
+/** Why the last attempt to start a container failed, as shown in its status. */
 export interface StartFailure {
   readonly reason: string
   readonly message: string
 }
 
-/** What the probes say of a container, as far as they have said anything. */
+/** A container's probe results so far. */
 export interface ProbeView {
-  /** Undefined where the container has no such probe: then running is enough. */
+  /** Undefined if the container has no such probe, in which case running is enough. */
   readonly started: (container: Container, id: string) => boolean | undefined
   readonly ready: (container: Container, id: string) => boolean | undefined
 }
@@ -59,7 +59,7 @@ export function ephemeralStatuses(input: StatusInput, previous: readonly Contain
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
 }
 
-/** Whether it ran when its Pod went back to its beginning, and was taken away before anybody looked how it had ended. */
+/** Whether the container was running when RestartAllContainers began, and was removed before its exit was observed. */
 function isReset({ pod: { status }, runtime }: StatusInput, before: ContainerStatus): boolean {
   const others = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]
   return (
@@ -71,7 +71,7 @@ function isReset({ pod: { status }, runtime }: StatusInput, before: ContainerSta
 
 const waitsForAll: State = { waiting: { reason: restartingAll } }
 
-/** How a container stands whose Pod goes back to its beginning: once it has ended it waits for its next turn. */
+/** A container's status during RestartAllContainers: once it has terminated, it waits to be started again. */
 function takenBack(status: ContainerStatus): ContainerStatus {
   return status.state?.terminated ? { ...status, lastState: status.state, state: waitsForAll } : status
 }
@@ -98,7 +98,7 @@ function containerStatus(
     ? fromRuntime(input, container, newest, older, before)
     : withoutInstance(input, container, before)
   if (areInits && newest?.state === "exited" && newest.exitCode === 0) return status
-  // A container that is to be started, and could not be the last time, waits.
+  // A container that should start, but failed to on the last attempt, is waiting.
   const failure = isToBeStarted(container, pod, runtime) ? input.failureOf(container.name) : undefined
   if (!failure) return status
   const lastState = status.state?.terminated ? status.state : (status.lastState ?? {})
@@ -109,7 +109,7 @@ function containerStatus(
   }
 }
 
-/** No instance of the container is known: it has not been made yet, or somebody has taken it away. */
+/** The status of a container with no instance in the runtime: it has not been created yet, or was removed. */
 function withoutInstance(
   { pod }: StatusInput,
   container: Container,
@@ -161,13 +161,16 @@ function fromRuntime(
 const userOf = ({ user }: RuntimeContainer): Pick<ContainerStatus, "user"> =>
   user ? { user: { linux: { uid: user.uid, gid: user.gid, supplementalGroups: [...user.groups] } } } : {}
 
-/** How the instance before ended, where the runtime has forgotten it: what was said of it last is said on. */
+/** The lastState when the runtime has lost the previous instance, carried over from the previous status. */
 function lastSaid({ id }: RuntimeContainer, before: ContainerStatus | undefined): State {
   if (before?.containerID !== id && before?.state?.terminated) return before.state
   return before?.lastState?.terminated ? before.lastState : {}
 }
 
-/** It never falls, though a runtime that has lost its containers counts anew; an instance that nobody saw ending counts too. */
+/**
+ * The count never decreases, even if a runtime that lost its containers starts from zero. An instance whose exit was
+ * not observed counts too.
+ */
 function restartCount({ state, restartCount: count }: RuntimeContainer, before: ContainerStatus | undefined): number {
   if (!before) return count
   const unseen =
@@ -197,7 +200,7 @@ function stateOf({ timeOf }: StatusInput, record: RuntimeContainer, before: Cont
   return { waiting: {} } as State
 }
 
-/** What the container was given; requests are shown as allocated too. */
+/** The container's resources. Its requests are also reported as allocatedResources. */
 function resourcesOf({ resources }: Container): Pick<ContainerStatus, "resources" | "allocatedResources"> {
   const { limits, requests } = resources ?? {}
   return {
@@ -216,7 +219,10 @@ function mountsOf({ volumeMounts }: Container): Pick<ContainerStatus, "volumeMou
   return { volumeMounts: shown }
 }
 
-/** Adds what the probes say. Without probes a container that runs is started and ready; init containers are ready when they have succeeded. */
+/**
+ * Sets `started` and `ready` from the probe results. Without probes, a running container is both. An init container is
+ * ready once it has succeeded.
+ */
 function probed(
   { probes }: StatusInput,
   container: Container,

@@ -3,7 +3,7 @@ import type { Phase } from "./pod-phase.ts"
 import { anyRegularStarted, isHostNetwork, sidecarsOf } from "../kuberuntime/restart-policy.ts"
 import type { RuntimePod, Sandbox } from "../../containers/runtime/records.ts"
 
-/** What a condition says, before it has times. */
+/** A Pod condition without its timestamps. */
 export interface Finding {
   readonly type: string
   readonly status: "True" | "False" | "Unknown"
@@ -13,7 +13,7 @@ export interface Finding {
 
 type Statuses = readonly ContainerStatus[]
 
-/** A Go list of names, as Kubernetes prints it. */
+/** Formats names as Go prints a slice. */
 const names = (containers: readonly string[]): string => `[${containers.join(" ")}]`
 
 interface Missing {
@@ -47,7 +47,7 @@ function messageOf({ unknown, lacking }: Missing, word: string): string {
   return parts.filter((part) => part !== "").join(", ")
 }
 
-/** "ContainersReady": whether all containers that are to keep running are ready. */
+/** "ContainersReady": whether all regular containers and sidecars are ready. */
 export function containersReady({ spec }: Pick<Pod, "spec">, statuses: Statuses | undefined, phase: Phase): Finding {
   const type = "ContainersReady"
   if (!statuses) return { type, status: "False", reason: "UnknownContainerStatuses" }
@@ -58,7 +58,7 @@ export function containersReady({ spec }: Pick<Pod, "spec">, statuses: Statuses 
   return message === "" ? { type, status: "True" } : { type, status: "False", reason: "ContainersNotReady", message }
 }
 
-/** "Ready": all containers are, and all readiness gates are open. */
+/** "Ready": all containers are ready and all readiness gates are true. */
 export function podReady(
   pod: Pick<Pod, "spec">,
   conditions: readonly Pick<Finding, "type" | "status">[],
@@ -95,7 +95,7 @@ export function initialized({ spec }: Pick<Pod, "spec">, statuses: Statuses | un
     : { type, status: "False", reason: "ContainersNotInitialized", message }
 }
 
-/** Whether the Pod needs a sandbox (again), which attempt that would be, and the present one. */
+/** Whether the Pod needs a new sandbox, its attempt number, and the current sandbox. */
 export function sandboxChange(
   pod: Pod,
   { sandboxes }: RuntimePod,
@@ -107,7 +107,7 @@ export function sandboxChange(
   return { changed, attempt: changed ? sandbox.attempt + 1 : sandbox.attempt, sandbox }
 }
 
-/** "PodReadyToStartContainers": the sandbox stands and has its network. */
+/** "PodReadyToStartContainers": the sandbox is ready and has its network. */
 export const readyToStart = (pod: Pod, runtime: RuntimePod): Finding => ({
   type: "PodReadyToStartContainers",
   status: sandboxChange(pod, runtime).changed ? "False" : "True",

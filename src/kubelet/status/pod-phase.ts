@@ -5,12 +5,12 @@ export type Phase = "Pending" | "Running" | "Succeeded" | "Failed"
 
 export interface PhaseInput {
   readonly spec: PodSpec
-  /** Of all containers of the Pod, init containers too. */
+  /** The statuses of all of the Pod's containers, including init containers. */
   readonly statuses: readonly ContainerStatus[]
-  /** Whether nothing of the Pod will be started any more, whatever its policy says. */
+  /** Whether no container will be started again, regardless of the restart policy. */
   readonly isTerminal: boolean
   readonly hasInitialized: boolean
-  /** Static Pods never end in words, as their file starts them again. */
+  /** A static Pod's phase ignores `isTerminal`, because its manifest starts it again. */
   readonly isStatic?: boolean
 }
 
@@ -22,13 +22,13 @@ interface Count {
   waiting: number
   stopped: number
   succeeded: number
-  /** Stopped ones that are started again. */
+  /** Stopped containers that will be restarted. */
   restarting: number
 }
 
 /**
- * The phase of a Pod from what its containers do: Pending until each regular container has been started once, then Running until
- * all have ended for good. See "Pod phase" in the Pod lifecycle documentation.
+ * Computes a Pod's phase from its container statuses: Pending until each regular container has started once, then
+ * Running until all have terminated for good. See "Pod phase" in the Pod lifecycle documentation.
  */
 export function podPhase({ spec, statuses, isTerminal, hasInitialized, isStatic = false }: PhaseInput): Phase {
   const count: Count = {

@@ -15,11 +15,11 @@ type Condition = NonNullable<PodStatus["conditions"]>[number]
 export interface PodStatusInput {
   readonly pod: Pod
   readonly runtime: RuntimePod
-  /** What the kubelet last said; the server's status where it has not said anything. */
+  /** The status that the kubelet last generated, or the API server's if there is none. */
   readonly before: PodStatus
-  /** Whether nothing of the Pod will be started any more. */
+  /** Whether none of the Pod's containers will be started again. */
   readonly isTerminal: boolean
-  /** Whether it has been on its node for longer than it may. */
+  /** Whether the Pod has exceeded activeDeadlineSeconds. */
   readonly isOverdue: boolean
   readonly worker?: Pick<Worker, "eviction" | "deferred" | "resizing">
   readonly hostAddress: string
@@ -29,7 +29,7 @@ export interface PodStatusInput {
   readonly probes: ProbeView
 }
 
-/** Conditions that a kubelet writes, in its order; all others are left alone. */
+/** The conditions that the kubelet owns, in the order that it writes them. It leaves all others unchanged. */
 const own: readonly string[] = [
   "PodReadyToStartContainers",
   "Initialized",
@@ -44,7 +44,7 @@ export const isOwnCondition = (type: string): boolean => own.includes(type)
 
 export const isEnded = (phase: string | undefined): boolean => phase === "Succeeded" || phase === "Failed"
 
-/** What the kubelet says of a Pod. Pure. Upstream: generateAPIPodStatus. */
+/** Generates a Pod's status. Pure. Upstream: generateAPIPodStatus. */
 export function podStatus(input: PodStatusInput): PodStatus {
   const { pod, runtime, before, isTerminal, isOverdue, hostAddress } = input
   const { spec, metadata, status: served } = pod
@@ -77,13 +77,13 @@ export function podStatus(input: PodStatusInput): PodStatus {
   }
 }
 
-/** A Pod that has ended stays ended. */
+/** A Pod never leaves a terminal phase. */
 function lastingPhase(next: Phase, before: PodStatus, served: PodStatus): Phase {
   const ended = [served.phase, before.phase].find(isEnded) as Phase | undefined
   return isEnded(served.phase) || !isEnded(next) ? (ended ?? next) : next
 }
 
-/** Reason and message belong to the phase, and go with it. */
+/** Keeps the previous reason and message only while the phase is unchanged. */
 function wordsOf(phase: Phase, before: PodStatus, served: PodStatus): Pick<PodStatus, "reason" | "message"> {
   if (phase !== before.phase) return {}
   const reason = before.reason ?? served.reason
@@ -129,8 +129,8 @@ function resourceFindings({ eviction, deferred, resizing }: NonNullable<PodStatu
 export const byKubelet = "TerminationByKubelet"
 
 /**
- * What is written of what the kubelet says: while containers may still run the Pod has not ended, though its conditions tell that
- * it is about to. Upstream: mergePodStatus.
+ * The status to write to the API server. A terminal phase is withheld while containers may still be running, but the
+ * conditions already reflect it. Upstream: mergePodStatus.
  */
 export function writtenStatus(said: PodStatus, served: PodStatus, mayRun: boolean): PodStatus {
   const early = mayRun && isEnded(said.phase) && !isEnded(served.phase)
@@ -144,12 +144,13 @@ export function writtenStatus(said: PodStatus, served: PodStatus, mayRun: boolea
 }
 
 /**
- * A Pod of which nothing runs any more has ended, whatever its containers said last: those that nobody saw ending count as lost,
- * and a phase that is none of an end becomes Failed. Upstream: TerminatePod of the status manager.
+ * The final status of a Pod with no running containers. Containers whose exit was not observed become
+ * ContainerStatusUnknown, and a non-terminal phase becomes Failed. Upstream: TerminatePod of the status manager.
  */
 export function endedStatus(said: PodStatus, { spec }: Pod): PodStatus {
   const { initContainerStatuses: inits, containerStatuses: regular } = said
-  // The last init container that has run, or at least the first, is the one whose end nobody saw; later ones never had their turn.
+  // Only init containers up to the last one that ran (at least the first) are marked as terminated. Later ones never
+  // started.
   const reached = Math.max(0, (inits ?? []).findLastIndex(hasRun))
   const begun =
     !inits?.length ||

@@ -14,7 +14,7 @@ import { wholeValue } from "../../base/quantity.ts"
 
 type VolumeMount = NonNullable<Container["volumeMounts"]>[number]
 
-/** What a container sees of its Pod's volumes; or why it can't be started with them. Upstream: makeMounts of the kubelet. */
+/** Builds a container's volume mounts, or returns an error. Upstream: makeMounts of the kubelet. */
 export function containerMounts(
   pod: Pod,
   container: Container,
@@ -43,7 +43,7 @@ export function containerMounts(
   return success(mounts)
 }
 
-/** The part of the volume that is mounted. All variables of an expression must be known. */
+/** Resolves subPath or subPathExpr. Every variable in an expression must be set. */
 function subPathOf({ subPath = "", subPathExpr }: VolumeMount, env: Environment): Result<string> {
   if (!subPathExpr) return success(subPath)
   const missing = new Set<string>()
@@ -91,7 +91,7 @@ function mountOf(
     return { type: "disk", path, readOnly, from: below(directoryOf(uid, volume), subPath), ...tmpfs }
   }
   const medium = volume.configMap ? ({ onDisk: true } as const) : {}
-  // A part of such a volume is mounted as it is now: it does not follow when the volume turns to new files.
+  // A subPath of such a volume is a snapshot: it is not updated when the volume's files change.
   return subPath === ""
     ? { type: "tree", path, readOnly: true, from, ...medium }
     : { type: "files", path, readOnly: true, files: partOf(tree.files, subPath), ...medium }

@@ -8,11 +8,11 @@ import type { Files } from "../../containers/files/tree.ts"
 import { everyContainer } from "../kuberuntime/restart-policy.ts"
 import type { SourcePlural } from "./references.ts"
 
-/** What the files of a volume are made of. */
+/** The inputs from which a volume's files are generated. */
 export interface Sources {
   readonly pod: Pod
   readonly surroundings: Surroundings
-  /** A ConfigMap, Secret or claim of the Pod's namespace, or a volume; or why it can't be had. */
+  /** Looks up a ConfigMap, Secret or claim in the Pod's namespace, or a PersistentVolume. */
   readonly object: (plural: SourcePlural, name: string) => Result<ApiObject | undefined>
   /** The service account's token for a source of a projected volume. */
   readonly token: (source: TokenSource) => Result<string>
@@ -26,7 +26,10 @@ type DownwardItems = NonNullable<Volume["downwardAPI"]>["items"]
 
 const usualMode = 0o644
 
-/** The files of a volume that the kubelet writes; undefined where the volume is none of those. Upstream: the plugins under pkg/volume. */
+/**
+ * The files of a configMap, secret, downwardAPI or projected volume; undefined for other types. Upstream: the plugins
+ * under pkg/volume.
+ */
 export function contentsOf(
   { configMap, secret, projected, downwardAPI }: Volume,
   sources: Sources,
@@ -79,7 +82,7 @@ function fromObject(
 export const missingText = (plural: "configmaps" | "secrets", name: string): string =>
   `${plural.slice(0, -1)} "${name}" not found`
 
-/** The entries of a ConfigMap or Secret as text; bytes that are no UTF-8 become U+FFFD. */
+/** The entries of a ConfigMap or Secret as text. Invalid UTF-8 bytes become U+FFFD. */
 export function dataOf(object: ApiObject): Readonly<Record<string, string>> {
   const {
     data = {},

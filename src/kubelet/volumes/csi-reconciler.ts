@@ -1,4 +1,5 @@
-// Handles the events of the CSI volume manager: answers of node plugins, their registration, and volumes to unmount.
+// Handles the events of the CSI volume manager: responses from node plugins, their registration, and volumes to
+// unmount.
 import { goQuote } from "../../api/go-text.ts"
 import type { ApiObject } from "../../api/meta.ts"
 import type { Volume } from "../../api/rules/volume-matching.ts"

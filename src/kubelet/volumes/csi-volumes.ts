@@ -31,7 +31,7 @@ export const stagingPathOf = ({ driver, volumeHandle }: CsiSource): string =>
 
 export const driverAt = (stagingPath: string): string => stagingPath.slice(stagingRoot.length + 1).replace(/\/.*/, "")
 
-/** Has the volume manager look at its volumes after this event. */
+/** Schedules a volume reconcile after this event. */
 export const reconcileSoon = (context: Context): void =>
   context.timer("volumes/reconcile", (context.now + 1) as typeof context.now, { type: "volumes/reconcile" })
 
@@ -107,7 +107,7 @@ export function callPlugin({ volumes }: KubeletState, context: Context, type: Cs
   askLocally(context, call)
 }
 
-/** Whether the kubelet gives the volume's files to a Pod's fsGroup. */
+/** Whether the kubelet changes the group of the volume's files to the Pod's fsGroup. */
 export function appliesFsGroup({ driver, volume, csi }: CsiMount): boolean {
   const policy = driver?.spec?.fsGroupPolicy ?? "ReadWriteOnceWithFSType"
   return !csi.readOnly && policy !== "None" && (policy === "File" || !allowsManyNodes(volume))
@@ -122,7 +122,7 @@ export function volumesInUse({ volumes }: KubeletState, { disk, boots }: Context
   return [...new Set([...wanted, ...mounted])].toSorted((a, b) => (a < b ? -1 : 1))
 }
 
-/** The Pod's containers have stopped, so it needs its volumes no longer. */
+/** Releases the volumes of a Pod whose containers have stopped. */
 export function releaseCsiVolumes({ volumes }: KubeletState, context: Context, uid: string): void {
   const keys = volumes.uses.keys(`${uid}/`, `${uid}0`)
   for (const key of keys) volumes.uses.delete(key)

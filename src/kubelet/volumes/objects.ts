@@ -9,10 +9,13 @@ import { nothing, type Body, type Context, type EventId } from "../../sim/types.
 import type { KubeletState } from "../kubelet-state.ts"
 import { referencesOf, type SourcePlural } from "./references.ts"
 
-/** How long a Pod waits for what it refers to, where its watch has not told anything yet. */
+/** How long a Pod waits for the watches of its referenced objects to sync. */
 const patience = seconds(1)
 
-/** What the Pod refers to, and the volumes behind its claims as far as those are known: "configmaps/NAMESPACE/NAME", "persistentvolumes//NAME". */
+/**
+ * The keys of the objects that the Pod references, including the volumes bound to its claims once known:
+ * "configmaps/NAMESPACE/NAME", "persistentvolumes//NAME".
+ */
 function keysOf({ pods, volumes }: Pick<KubeletState, "pods" | "volumes">, pod: Pod): readonly string[] {
   const ephemeral = volumes.isEnabled ? (pod.spec.volumes ?? []).filter((volume) => volume.ephemeral) : []
   const own = [
@@ -32,7 +35,7 @@ function keysOf({ pods, volumes }: Pick<KubeletState, "pods" | "volumes">, pod: 
 
 const isClaim = (key: string): boolean => key.startsWith("persistentvolumeclaims/")
 
-/** Follows what the Pod refers to, where that is not followed yet. */
+/** Starts watches for the Pod's referenced objects that are not watched yet. */
 export function registerPod(state: KubeletState, context: Context, pod: Pod): void {
   const { informers } = state.pods.objects
   for (const key of keysOf(state, pod)) {
@@ -55,7 +58,7 @@ export function registerPod(state: KubeletState, context: Context, pod: Pod): vo
   }
 }
 
-/** The Pod needs nothing any more: what no other Pod refers to is not followed on. */
+/** Stops the watches of the Pod's referenced objects that no other Pod needs. */
 export function unregisterPod(state: KubeletState, context: Context, pod: Pod): void {
   const { informers } = state.pods.objects
   const keys = keysOf(state, pod)
@@ -75,7 +78,7 @@ export function unregisterPod(state: KubeletState, context: Context, pod: Pod): 
   }
 }
 
-/** An object that a Pod refers to, as the kubelet knows it now: undefined where there is none. */
+/** A referenced object from the kubelet's cache. The value is undefined if it does not exist. */
 export function objectOf(
   { pods }: KubeletState,
   namespace: string,
@@ -88,11 +91,11 @@ export function objectOf(
   return refusal(`failed to sync ${plural.slice(0, -1)} cache: timed out waiting for the condition`)
 }
 
-/** Whether all that the Pod refers to is known. */
+/** Whether the watches of all the Pod's referenced objects have synced. */
 export const knowsObjects = (state: KubeletState, pod: Pod): boolean =>
   keysOf(state, pod).every((key) => state.pods.objects.informers[key]?.synced)
 
-/** Has a turn wait until all that its Pod refers to is known, or for a second; true where it need not wait. */
+/** Suspends a sync until its Pod's watches have synced, or for one second. Returns true if it need not wait. */
 export function waitForObjects(state: KubeletState, context: Context, flow: number, pod: Pod): boolean {
   if (knowsObjects(state, pod)) return true
   context.timer(`objects/${flow}`, (context.now + patience) as Micros, { type: "flow/wake", flow } as Body)
@@ -104,7 +107,10 @@ export function waitForObjects(state: KubeletState, context: Context, flow: numb
 
 export const isWaiting = (context: Context, flow: number): boolean => context.armed(`objects/${flow}`) !== undefined
 
-/** The turn waits no more; gives because of what it is taken: not of the news that it waited for, which may be another Pod's. */
+/**
+ * Ends a flow's wait and returns its original cause. The watch event that ended the wait is not the cause, since it may
+ * belong to another Pod.
+ */
 export function stopWaiting({ pods }: KubeletState, context: Context, flow: number): EventId {
   const cause = pods.objects.waiting.get(flow) ?? nothing
   pods.objects.waiting.delete(flow)
@@ -112,7 +118,10 @@ export function stopWaiting({ pods }: KubeletState, context: Context, flow: numb
   return cause
 }
 
-/** Takes a message or a timer that is for one of these watches: says whether the object is known now for the first time, or has changed. Undefined where it is for somebody else. */
+/**
+ * Handles a message or timer for one of these watches. Returns whether the watch has just synced or the object changed;
+ * undefined for any other event.
+ */
 export function hearObjects(
   state: KubeletState,
   context: Context,
@@ -129,14 +138,14 @@ export function hearObjects(
       : undefined
   const known = own.synced
   const changes = hearInformer(context, state.net, state.client, own, what)
-  // Only the claim says which volume is behind it, and only the volume names its driver.
+  // The claim names its volume and the volume names its driver, so each may need another watch.
   if (key.startsWith("persistentvolume") && changes.length > 0)
     for (const worker of state.pods.workers.values())
       if (keysOf(state, worker.pod).includes(key)) registerPod(state, context, worker.pod)
   return { key, first: !known && own.synced, changed: known && changes.length > 0 }
 }
 
-/** The Pods of the node that refer to an object. */
+/** The node's Pods that reference an object. */
 export const podsWith = (state: KubeletState, key: string): readonly string[] =>
   state.pods.workers
     .values()

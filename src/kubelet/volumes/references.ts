@@ -4,7 +4,10 @@ import { everyContainer } from "../kuberuntime/restart-policy.ts"
 
 export type SourcePlural = "configmaps" | "secrets" | "persistentvolumeclaims" | "persistentvolumes" | "csidrivers"
 
-/** What a Pod refers to in its namespace, each once: "configmaps/NAME", "secrets/NAME", "persistentvolumeclaims/NAME". */
+/**
+ * The distinct objects that a Pod references in its namespace: "configmaps/NAME", "secrets/NAME",
+ * "persistentvolumeclaims/NAME".
+ */
 export const referencesOf = ({ spec }: Pod): readonly string[] => referencesIn(spec)
 
 const referencesIn = derived((spec: Pod["spec"]): readonly string[] => {

@@ -4,7 +4,7 @@ import type { KubeletState } from "../kubelet-state.ts"
 
 const timerOf = (flow: number): string => `mount/${flow}`
 
-/** Suspends a Pod's sync until an attach or a mount may have finished, or for that long. */
+/** Suspends a Pod's sync until an attach or a mount may have finished, or until the timeout. */
 export function awaitMount(context: Context, flow: number, micros: Micros): void {
   context.timer(timerOf(flow), plus(context.now, micros), { type: "flow/wake", flow } as Body)
 }

@@ -26,7 +26,7 @@ const sourcesOf = ({ spec }: Pod): readonly TokenSource[] =>
     (projected?.sources ?? []).flatMap(({ serviceAccountToken }) => (serviceAccountToken ? [serviceAccountToken] : [])),
   )
 
-/** The token that a volume's source stands for. */
+/** The cached token for a projected volume source. */
 export function tokenOf({ pods }: KubeletState, pod: Pod, source: TokenSource): Result<string> {
   const known = pods.tokens.get(keyOf(pod, source))
   return known
@@ -34,7 +34,10 @@ export function tokenOf({ pods }: KubeletState, pod: Pod, source: TokenSource): 
     : refusal(`failed to fetch token: ${pods.tokenErrors.get(keyOf(pod, source)) ?? "not asked for yet"}`)
 }
 
-/** Asks for the first token that the Pod lacks or that is due; the turn goes on when it is there. False where none is. Upstream: pkg/kubelet/token. */
+/**
+ * Requests the Pod's first missing or expiring token. The flow resumes with the response. Returns false if no token is
+ * needed. Upstream: pkg/kubelet/token.
+ */
 export function fetchTokens(state: KubeletState, context: Context, flow: number, pod: Pod): boolean {
   const source = sourcesOf(pod).find(
     (each) =>
@@ -74,7 +77,7 @@ export function fetchTokens(state: KubeletState, context: Context, flow: number,
   return true
 }
 
-/** Takes the answer; gives the turn that waits for it. */
+/** Handles the response to a TokenRequest, and returns the flow that waits for it. */
 export function hearToken(
   { pods }: KubeletState,
   context: Context,

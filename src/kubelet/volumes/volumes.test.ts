@@ -41,7 +41,7 @@ const told = (lines: string, words: RegExp): string =>
     .join("\n")
 
 describe("a volume", () => {
-  it("emptyDir is shared by the containers of a Pod, outlives each of them, and goes with the Pod", () => {
+  it("of type emptyDir is shared by a Pod's containers, outlives each of them, and is removed with the Pod", () => {
     const story = node()
     const mount = { volumeMounts: [{ name: "shared", mountPath: "/pod-data" }] }
     const spec = {
@@ -58,7 +58,7 @@ describe("a volume", () => {
     expect([...(host?.disk.view.keys("/var/lib/kubelet/pods/", "/var/lib/kubelet/pods0") ?? [])]).toEqual([])
   })
 
-  it("of a ConfigMap that is not there keeps its Pod waiting, and says so in Kubernetes' words until it is", () => {
+  it("of a missing ConfigMap keeps its Pod waiting, with FailedMount events, until the ConfigMap exists", () => {
     const story = node()
     const spec = {
       volumes: [{ name: "config", configMap: { name: "settings", items: [{ key: "colour", path: "keys/colour" }] } }],
@@ -81,7 +81,7 @@ describe("a volume", () => {
     expect(logOf(story, "needs")).toEqual(["blue"])
   })
 
-  it("says after two minutes which of them are missing", () => {
+  it("that is still unmounted after two minutes is listed in a timeout event", () => {
     const story = node()
     const spec = {
       volumes: [
@@ -96,7 +96,7 @@ describe("a volume", () => {
     )
   })
 
-  it("of a ConfigMap follows an edit into the running container when the kubelet next syncs the Pod; a part of it, mounted alone, does not", () => {
+  it("of a ConfigMap is updated in the running container at the Pod's next sync, but a subPath mount is not", () => {
     const story = node()
     const mounts = {
       volumeMounts: [
@@ -116,7 +116,7 @@ describe("a volume", () => {
     expect(logOf(story, "reader").join("")).toMatch(/^(blue blue )+(red blue )+$/)
   })
 
-  it("of the node's own disk must be of its type", () => {
+  it("of type hostPath must match its declared type", () => {
     const story = node()
     const of = (type: string, path: string): object => ({
       restartPolicy: "Never",
@@ -133,7 +133,7 @@ describe("a volume", () => {
     expect(host?.disk.view.get("/data/file")).toBe("kept\nkept\n")
   })
 
-  it("that the kubelet writes is read-only, and one of a type that is not simulated says so", () => {
+  it("is read-only if the kubelet generates it, and gets a warning if its type is not simulated", () => {
     const story = node()
     const spec = {
       restartPolicy: "Never",
@@ -189,7 +189,7 @@ describe("a container's environment", () => {
     expect(logOf(story, "told")).toEqual(["blue s3 node-1 64 9 $(ABSENT) 10.96.0.50:80"])
   })
 
-  it("that names what is not there keeps the container from being made, until it is", () => {
+  it("blocks container creation until a missing ConfigMap and key exist", () => {
     const story = node()
     const env = [{ name: "COLOUR", valueFrom: { configMapKeyRef: { name: "settings", key: "colour" } } }]
     const lines = story.play(`${pod("needs", { containers: [shell("sleep 600", { env })] })}\nrun 5s`)
@@ -214,7 +214,7 @@ describe("a container's environment", () => {
 })
 
 describe("a container's log", () => {
-  it("has what it said, and that of the instance before it", () => {
+  it("has the output of the current and of the previous instance", () => {
     const story = node()
     story.play(`${pod("crash", { containers: [shell("echo begins; sleep 4; echo ends; exit 1")] })}\nrun 8s`)
     expect([logOf(story, "crash"), logOf(story, "crash", "main", true)]).toEqual([["begins"], ["begins", "ends"]])

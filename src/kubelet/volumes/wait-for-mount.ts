@@ -4,14 +4,14 @@ import { ask, sleep, type Turn } from "../pod-workers/sync-requests.ts"
 import type { SyncFailure } from "../pod-workers/resync.ts"
 import { typeOfVolume, type Mounted } from "./pod-volumes.ts"
 
-/** The kubelet waits for a Pod's volumes by looking each 300 ms, for two minutes and a little. */
+/** The kubelet polls for a Pod's volumes every 300 ms, for just over two minutes. */
 const lookMicros = millis(300)
 const patience = seconds(123)
-/** A volume that could not be mounted is tried again after half a second, then after twice as long each time, up to two minutes. */
+/** A failed mount is retried after 500 ms. The delay doubles up to about two minutes. */
 const retryFirst = millis(500)
 const retryMax = seconds(122)
 
-/** Has all volumes of a Pod in place before anything of it runs, and up to date later. Upstream: WaitForAttachAndMount. */
+/** Mounts all of a Pod's volumes before it starts, and updates them on later syncs. Upstream: WaitForAttachAndMount. */
 export function* mountVolumes(pod: Pod, isNew: boolean): Turn<SyncFailure | undefined> {
   const { volumes = [] } = pod.spec
   if (volumes.length === 0) return undefined
@@ -21,7 +21,7 @@ export function* mountVolumes(pod: Pod, isNew: boolean): Turn<SyncFailure | unde
     const failures = yield* tryAll()
     const now = yield* ask<Micros>({ type: "now" })
     if (failures.length === 0) {
-      // What is in place is seen at the next look.
+      // The kubelet notices the mounts at its next poll.
       if (isNew || now > began) yield* sleep((lookMicros - ((now - began) % lookMicros)) as Micros)
       return undefined
     }
@@ -54,7 +54,7 @@ function* giveUp(volumes: readonly string[]): Turn<SyncFailure> {
   return { type: "error" }
 }
 
-/** Volumes of types that are not simulated say so, once. */
+/** Records one warning for the volumes whose types are not simulated. */
 function* tellStrangers(): Turn<void> {
   const volumes = yield* ask<readonly Volume[]>({ type: "unsimulated volumes" })
   const strangers = volumes.map((volume) => `volume ${volume.name} (${typeOfVolume(volume)})`)

@@ -24,7 +24,7 @@ export const packageVersion = ({ minor, patch }: Release): string => `1.${minor}
 export const listedReleases = ({ listedMinors }: NodeFacts): readonly Release[] =>
   listedMinors.flatMap(releasesOf).toSorted((a, b) => compareReleases(b, a))
 
-/** The release that apt installs unless it is told another: it never downgrades by itself. */
+/** The release that apt installs by default. It never downgrades unless a version is given. */
 export function candidateOf(name: PackageName, node: NodeFacts): Release {
   const [newest] = listedReleases(node)
   const { release } = node.packages[name]

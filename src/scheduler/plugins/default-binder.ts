@@ -1,6 +1,6 @@
 import { plugin } from "../framework.ts"
 
-/** Binds by the Pod's binding subresource: from then on the node is the Pod's for good. */
+/** Binds a Pod through its binding subresource. The assignment is permanent. */
 export const defaultBinder = plugin({
   name: "DefaultBinder",
   bind({ metadata: { name, namespace = "", uid = "" } }, node) {

@@ -11,11 +11,11 @@ const name = "DefaultPreemption"
 const nobody = reject(name, "UnschedulableAndUnresolvable", "No preemption victims found for incoming pod")
 const unhelpful = reject(name, "UnschedulableAndUnresolvable", "Preemption is not helpful for scheduling")
 
-/** A node that would do if some Pods left it, the most important first. */
+/** A node on which the Pod would fit after preemption, with the victims sorted by importance. */
 export interface Candidate {
   readonly node: string
   readonly victims: readonly Pod[]
-  /** How many disruption budgets' Pods would leave that should not. */
+  /** The number of victims whose eviction would violate a PodDisruptionBudget. */
   readonly violations: number
 }
 
@@ -25,8 +25,8 @@ export interface PreemptionArgs {
 }
 
 /**
- * Makes room for a Pod that fits nowhere, at the cost of Pods that matter less: on the node where that costs least. Disruption budgets
- * are honoured where that is possible, and broken where it is not.
+ * Preempts lower-priority Pods for a Pod that fits nowhere, on the node where that costs least. Disruption budgets are
+ * respected if possible, and violated otherwise.
  */
 export function defaultPreemption(args: PreemptionArgs = {}): Plugin {
   return plugin({ name, postFilter: (failed) => preempt(failed, args) })
@@ -46,7 +46,7 @@ function preempt(failed: FailedTry, args: PreemptionArgs): PostFiltered {
   }
 }
 
-/** Why the Pod may not make others leave: it does not want to, or those it made leave are still going. */
+/** Why the Pod may not preempt: its policy is Never, or its earlier victims are still terminating. */
 export function whyNotEligible({
   pod,
   snapshot,
@@ -68,7 +68,7 @@ const isPreempted = ({ metadata, status }: Pod): boolean =>
       type === "DisruptionTarget" && is === "True" && reason === "PreemptionByScheduler",
   )
 
-/** Nodes that would do, from a place by lot on, until there are enough; and why the others would not. */
+/** Searches from a random offset until there are enough candidates. Also returns why other nodes were rejected. */
 export function findCandidates(
   failed: FailedTry,
   { minCandidateNodesPercentage = 10, minCandidateNodesAbsolute = 100 }: PreemptionArgs,
@@ -83,7 +83,7 @@ export function findCandidates(
   )
   const budgets = failed.snapshot.list("poddisruptionbudgets") as readonly DisruptionBudget[]
   const offset = failed.draw(possible.length)
-  // Enough are enough once one of them breaks no budget.
+  // Stop once there are enough candidates and at least one violates no budget.
   for (
     let i = 0;
     i < possible.length && !(candidates.length >= enough && candidates.some(({ violations }) => violations === 0));
@@ -98,8 +98,8 @@ export function findCandidates(
 }
 
 /**
- * The least that must leave a node: all that matter less are taken away in thought, and left there after all as far as that is possible:
- * first those whom a disruption budget protects, of them and of the others the most important first.
+ * The minimal set of victims on a node. Removes all lower-priority Pods in a dry run, then reprieves as many as
+ * possible: first those protected by a disruption budget, and in each group the most important first.
  */
 function victimsOn(
   failed: FailedTry,
@@ -132,30 +132,33 @@ function staysAfterAll(thought: ReturnType<FailedTry["begin"]>, pod: PodInfo): b
   return false
 }
 
-/** The more important first: by priority, then by who has run longer. A Pod that has not started counts as starting now. */
+/** Sorts by descending priority, then by earliest start time. A Pod that has not started counts as starting now. */
 export const byImportance = (a: Pod, b: Pod): number => priorityOf(b) - priorityOf(a) || compare(startOf(a), startOf(b))
 
 const startOf = ({ status }: Pod): number =>
   status?.startTime ? (parseInstant(status.startTime) ?? Infinity) : Infinity
 const compare = (a: number, b: number): number => (a < b ? -1 : a > b ? 1 : 0)
 
-/** When the longest running of the most important began; undefined where nobody is there. */
+/** The earliest start time among the highest-priority Pods; undefined for an empty list. */
 export function earliestStart(pods: readonly Pod[]): number | undefined {
   const most = Math.max(...pods.map(priorityOf))
   return pods.length === 0 ? undefined : Math.min(...pods.filter((pod) => priorityOf(pod) === most).map(startOf))
 }
 
-/** Of less, each as a number: what a candidate costs, the weightiest first. */
+/** The criteria for comparing candidates, most significant first. Lower is better. */
 const costs: readonly ((candidate: Candidate) => number)[] = [
   ({ violations }) => violations,
   ({ victims }) => priorityOf(victims[0] as Pod),
-  // Priorities may be negative: shifted, so that more victims never cost less.
+  // Priorities can be negative, so they are shifted to ensure that more victims never cost less.
   ({ victims }) => victims.reduce((sum, victim) => sum + priorityOf(victim) + 2 ** 31, 0),
   ({ victims }) => victims.length,
   ({ victims }) => -(earliestStart(victims) ?? 0),
 ]
 
-/** The candidate that costs least; of equals, the first. Upstream: preemption's pickOneNodeForPreemption. */
+/**
+ * The candidate with the lowest cost, or the first of several equal ones. Upstream: preemption's
+ * pickOneNodeForPreemption.
+ */
 export function cheapest(candidates: readonly Candidate[]): Candidate | undefined {
   let left = candidates
   for (const cost of costs) {

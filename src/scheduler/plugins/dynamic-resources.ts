@@ -1,8 +1,8 @@
 import { plugin } from "../framework.ts"
 
 /**
- * Claims on devices are not simulated; but the real plugin looks at every Pod that fits nowhere, whether it could take a claim back, and
- * its answer stands in each FailedScheduling message.
+ * Dynamic resource allocation is not simulated. This stub exists because the real plugin's PostFilter adds its result
+ * to every FailedScheduling message.
  */
 export const dynamicResources = plugin({
   name: "DynamicResources",

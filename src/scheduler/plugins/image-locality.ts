@@ -2,13 +2,13 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { plugin, scoreMax } from "../framework.ts"
 
 const mebibyte = 1024 * 1024
-/** Less is as good as nothing; more than the most, for each container, does not count. */
+/** Image sizes are clamped to this range. The maximum is per container. */
 const least = 23 * mebibyte
 const mostPerContainer = 1_000 * mebibyte
 
 /**
- * Likes nodes that have the Pod's images already; an image counts by its size and by how many nodes have it, so that one node with an image
- * does not draw all Pods.
+ * Prefers nodes that already have the Pod's images. An image is weighted by its size and by the share of nodes that
+ * have it, so that a single node with the image does not attract all Pods.
  */
 export const imageLocality = plugin<undefined, readonly string[]>({
   name: "ImageLocality",
@@ -31,6 +31,6 @@ const imagesOf = ({ spec }: Pod): readonly string[] => {
   return [...containers, ...volumes].map(imageName)
 }
 
-/** As nodes call it: ":latest" where there is neither tag nor digest. */
+/** Normalizes an image name as nodes report it, adding ":latest" if there is no tag or digest. */
 export const imageName = (image: string): string =>
   image.lastIndexOf(":") <= image.lastIndexOf("/") ? `${image}:latest` : image

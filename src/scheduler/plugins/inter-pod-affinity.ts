@@ -8,27 +8,31 @@ const lonely = reject(name, "UnschedulableAndUnresolvable", "node(s) didn't matc
 const crowded = reject(name, "Unschedulable", "node(s) didn't match pod anti-affinity rules")
 const unwelcome = reject(name, "Unschedulable", "node(s) didn't satisfy existing pods anti-affinity rules")
 
-/** Pods that a term means, by the domain that they are in: "zone=a". */
+/** The number of Pods that match a term, by topology domain, such as "zone=a". */
 type Domains = ReadonlyMap<string, number>
 
-/** Who is where, of those who matter for a Pod. */
+/** The PreFilter state: where the Pods that affect the incoming Pod are running. */
 export interface Company {
   readonly namespaces: Namespaces
-  /** Pods that want none like it near them; Pods that all its terms mean; Pods that it does not want near. */
+  /**
+   * Existing Pods whose anti-affinity matches the incoming Pod, Pods that match all its affinity terms, and Pods that
+   * match its anti-affinity.
+   */
   readonly guarded: Domains
   readonly friends: Domains
   readonly foes: Domains
 }
 
 interface AffinityArgs {
-  /** What it counts that a Pod would come near to one that asks for such as it. */
+  /** The score for matching an existing Pod's required affinity. */
   readonly hardPodAffinityWeight?: number
   readonly ignorePreferredTermsOfExistingPods?: boolean
 }
 
 /**
- * Puts Pods near others or apart from them, within a domain such as a host or a zone: what is required rejects, what is preferred scores, and
- * Pods that are there already have their say too. Woken by Pods that come, change labels or go, and by nodes that change the domains.
+ * Places Pods near or away from other Pods, within a topology domain such as a host or a zone. Required terms filter,
+ * preferred terms score, and the terms of existing Pods apply too. Requeues when a Pod is added, relabelled or deleted,
+ * and when a node changes the domains.
  */
 export const interPodAffinity = ({
   hardPodAffinityWeight = 1,
@@ -80,7 +84,7 @@ function companyOf(pod: Pod, snapshot: Snapshot): Company {
   )
 }
 
-/** With Pods on nodes, or without them. */
+/** Updates the counts for Pods added to (1) or removed from (−1) nodes. */
 function counted(
   { namespaces, ...before }: Company,
   pod: Pod,
@@ -114,7 +118,7 @@ function whyNot(pod: Pod, node: Node, { namespaces, guarded, friends, foes }: Co
   const { near, apart } = termsOf(pod)
   const has = (domains: Domains, term: PodTerm): boolean => domains.has(domainOf(node, term) ?? "")
   if (near.some((term) => domainOf(node, term) === undefined)) return lonely
-  // The first of a series that wants to be with its like finds nobody, and may go anywhere.
+  // The first of a group of Pods with affinity to each other has no match yet, and may go anywhere.
   const isFirst = friends.size === 0 && allMean(near, pod, namespaces)
   if (!isFirst && near.some((term) => !has(friends, term))) return lonely
   if (apart.some((term) => has(foes, term))) return crowded
@@ -124,7 +128,10 @@ function whyNot(pod: Pod, node: Node, { namespaces, guarded, friends, foes }: Co
     : undefined
 }
 
-/** What the Pod would like of others, and others of it, in points for each domain. Upstream: processExistingPod. */
+/**
+ * Scores each domain by the Pod's preferred terms and by the terms of existing Pods that match it. Upstream:
+ * processExistingPod.
+ */
 function weigh(pod: Pod, snapshot: Snapshot, asks: boolean, hardWeight: number): Domains {
   const domains = new Map<string, number>()
   const namespaces = namespacesIn(snapshot)
@@ -150,13 +157,13 @@ function weigh(pod: Pod, snapshot: Snapshot, asks: boolean, hardWeight: number):
   return domains
 }
 
-/** From the least to the most, which may be below 0. */
+/** Scales scores linearly from the lowest, which may be negative, to the highest. */
 function stretch(scores: readonly number[]): readonly number[] {
   const [least, most] = [Math.min(...scores), Math.max(...scores)]
   return scores.map((score) => (most === least ? 0 : Math.trunc(scoreMax * ((score - least) / (most - least)))))
 }
 
-/** Whether a Pod that came, changed or went is one that this one missed, or one that was in its way. */
+/** Whether an added, updated or deleted Pod now satisfies this Pod's affinity, or no longer conflicts with it. */
 function podMatters(pod: Pod, before: Pod | undefined, after: Pod | undefined, snapshot: Snapshot): boolean {
   const { uid } = pod.metadata
   if (uid !== undefined && uid !== "" && (before?.metadata.uid === uid || after?.metadata.uid === uid)) return true
@@ -171,7 +178,7 @@ function podMatters(pod: Pod, before: Pod | undefined, after: Pod | undefined, s
   return (meant(apart, before) && !meant(apart, after)) || (!after && allMean(termsOf(before).apart, pod, namespaces))
 }
 
-/** Whether a node's labels make a domain that there was not, or part what was together. */
+/** Whether a node's labels create a new topology domain, or move the node out of one. */
 function nodeMatters(pod: Pod, before: Node | undefined, after: Node | undefined): boolean {
   const { near, apart } = termsOf(pod)
   const differs = ({ topologyKey }: PodTerm): boolean =>

@@ -19,8 +19,8 @@ const unmetAdded = reject(name, "UnschedulableAndUnresolvable", "node(s) didn't 
 const conflict = reject(name, "UnschedulableAndUnresolvable", "pod affinity terms conflict")
 
 /**
- * A Pod's node selector and node affinity; `addedAffinity` is demanded of every Pod besides. Woken by a node that is new or relabelled
- * and meets the demand now.
+ * Enforces a Pod's node selector and node affinity, plus `addedAffinity` for every Pod. Requeues when a new or
+ * relabelled node now matches.
  */
 export function nodeAffinity({ addedAffinity }: { readonly addedAffinity?: INodeAffinity } = {}): Plugin {
   const required = addedAffinity?.requiredDuringSchedulingIgnoredDuringExecution
@@ -62,7 +62,7 @@ export function nodeAffinity({ addedAffinity }: { readonly addedAffinity?: INode
   })
 }
 
-/** The only nodes that terms can mean, where every one of them says a name; undefined where all nodes must be looked at. */
+/** The only nodes that can match, if every term selects by node name; undefined if all nodes must be evaluated. */
 function namedNodes(terms: readonly INodeSelectorTerm[]): readonly string[] | undefined {
   if (terms.length === 0) return undefined
   const names = new Set<string>()

@@ -4,7 +4,9 @@ import { hostPorts, podInfo, portsConflict, type HostPort } from "../node-info.t
 const name = "NodePorts"
 const rejection = reject(name, "Unschedulable", "node(s) didn't have free ports for the requested pod ports")
 
-/** Two Pods can't have one port of a node. Woken by new nodes, and when a Pod goes that held such a port. */
+/**
+ * Prevents host port conflicts on a node. Requeues when a node is added, or a Pod with a conflicting port is deleted.
+ */
 export const nodePorts = plugin<readonly HostPort[]>({
   name,
   preFilter(pod) {

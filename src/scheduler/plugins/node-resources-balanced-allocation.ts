@@ -3,8 +3,8 @@ import { podInfo } from "../node-info.ts"
 import { allocationOf, balance, defaultStrategy, requestsFor, type WeighedResource } from "../resource-scores.ts"
 
 /**
- * Likes nodes whose resources the Pod would bring nearer to being used alike: by how much the balance with it differs from that
- * without it, on a scale from 50 to 100. Pods that request nothing are no matter of balance.
+ * Prefers nodes whose resource usage the Pod would make more balanced. The score, from 50 to 100, reflects the change
+ * in balance. Pods without requests are skipped.
  */
 export function balancedAllocation({
   resources = defaultStrategy.resources,

@@ -15,8 +15,8 @@ export interface FitArgs {
 }
 
 /**
- * A node must have what a Pod requests, beside what its other Pods request; nodes with more left are liked more (or as the strategy
- * says). Woken by a node that is new or has grown, and by a Pod that goes or shrinks.
+ * Filters out nodes without enough unrequested resources for the Pod, and scores the rest by the strategy (least
+ * allocated by default). Requeues when a node is added or grows, and when a Pod is deleted or scaled down.
  */
 export function nodeResourcesFit({
   scoringStrategy = defaultStrategy,
@@ -48,7 +48,7 @@ export function nodeResourcesFit({
   })
 }
 
-// Nodes that lack the same say the same: one rejection for each set of reasons.
+// Nodes that lack the same resources share one Rejection object.
 const rejections = new Map<string, Rejection>()
 
 function shortage(requests: Amounts, { allocatable, requested, pods }: NodeInfo): Rejection | undefined {
@@ -61,7 +61,7 @@ function shortage(requests: Amounts, { allocatable, requested, pods }: NodeInfo)
     const most = allocatable[resource] ?? 0
     if (wanted <= most - (requested[resource] ?? 0)) continue
     reasons.push(`Insufficient ${resource}`)
-    // Not even an empty node of that size would do.
+    // The Pod would not fit even if the node were empty.
     hopeless ||= wanted > most
   }
   if (reasons.length === 0) return undefined
@@ -96,7 +96,7 @@ export function fitsAlone(pod: Pod, { status }: Node): boolean {
   )
 }
 
-/** Whether there is more of anything that the Pod wants: also of places, where all were taken. */
+/** Whether the node has more of any resource that the Pod requests, or a higher Pod limit. */
 function hasGrown(pod: Pod, before: Node, after: Node): boolean {
   const [had, has] = [amountsOf(before.status?.allocatable), amountsOf(after.status?.allocatable)]
   const more = (resource: string): boolean => (has[resource] ?? 0) > (had[resource] ?? 0)

@@ -6,7 +6,10 @@ import { plugin, reject } from "../framework.ts"
 const name = "NodeUnschedulable"
 const rejection = reject(name, "UnschedulableAndUnresolvable", "node(s) were unschedulable")
 
-/** A cordoned node takes no Pods but those that tolerate that. Woken by a node that is new or uncordoned, and by a toleration for it. */
+/**
+ * Filters out cordoned nodes unless the Pod tolerates the taint. Requeues when a node is added or uncordoned, or the
+ * Pod gains the toleration.
+ */
 export const nodeUnschedulable = plugin({
   name,
   filter: (pod, { node }) => (node?.spec?.unschedulable && !toleratesCordon(pod) ? rejection : undefined),

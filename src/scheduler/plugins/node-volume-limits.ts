@@ -19,7 +19,7 @@ const volumesOf = (snapshot: Snapshot, pod: Pod): readonly DriverVolume[] =>
     return driver ? [{ driver, id: volume?.spec?.csi?.volumeHandle ?? claim.metadata.uid ?? "" }] : []
   })
 
-/** A node takes only as many volumes of a driver as its CSINode object says. */
+/** Limits a node's volumes per driver to the count in its CSINode object. */
 export const nodeVolumeLimits = plugin<{ readonly wanted: readonly DriverVolume[]; readonly snapshot: Snapshot }>({
   name,
   preFilter(pod, snapshot) {

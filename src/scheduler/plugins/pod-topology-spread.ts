@@ -34,17 +34,21 @@ export interface Spread {
 }
 
 export interface SpreadScores extends Omit<Spread, "least"> {
-  /** Weighs the counts of a topology by how many domains it has, so that many small ones do not drown few large ones. */
+  /**
+   * Weights each topology's counts by its number of domains, so that many small domains and a few large ones score
+   * comparably.
+   */
   readonly weights: readonly number[]
-  /** Under which nodes keep their counts. */
+  /** The cache key of each constraint's per-node counts. */
   readonly keys: readonly string[]
-  /** Nodes that lack a label. */
+  /** Nodes that lack a topology label. */
   readonly ignored: ReadonlySet<string>
 }
 
 /**
- * Spreads Pods over domains: hard constraints reject, soft ones score; Pods that say nothing are spread softly over hosts and zones.
- * Woken by Pods that begin or cease to count, by nodes whose labels, taints or presence change the domains, and by own tolerations.
+ * Spreads Pods over topology domains. Hard constraints filter and soft ones score. Pods without constraints get soft
+ * defaults for hosts and zones. Requeues when a Pod starts or stops matching, when a node's labels, taints or presence
+ * change the domains, and when the Pod's own tolerations change.
  */
 export function podTopologySpread(defaults: SpreadDefaults = builtInDefaults): Plugin {
   const hard = (pod: Pod, snapshot: Snapshot): readonly Constraint[] =>
@@ -149,7 +153,7 @@ function weigh(
   )
   const valueOf = ({ node }: NodeInfo, { topologyKey }: Constraint): string =>
     node?.metadata.labels?.[topologyKey] ?? ""
-  // Domains without a candidate do not matter; hosts are counted one by one when they are scored.
+  // Domains without a candidate node are skipped. Hostname counts are computed per node during scoring.
   const domains = constraints.map(
     (constraint) =>
       new Map(
@@ -199,7 +203,7 @@ const scoreOf: NonNullable<Plugin<Spread, SpreadScores>["score"]> = (
   return Math.round(score)
 }
 
-/** Fewer is better: the emptiest gets the most. */
+/** Inverts the scores, so that the node with the fewest matching Pods scores highest. */
 const turnAround: NonNullable<Plugin<Spread, SpreadScores>["normalise"]> = (scores, nodes, { ignored }) => {
   const taken = scores.filter((_, i) => !ignored.has((nodes[i] as NodeInfo).name))
   const most = Math.max(0, ...taken)

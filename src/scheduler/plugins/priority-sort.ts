@@ -1,12 +1,12 @@
 import { plugin } from "../framework.ts"
 
-/** Who matters most goes first; of equals, who has waited longest. */
+/** Orders the queue by descending priority, then by longest wait. */
 export const prioritySort = plugin({
   name: "PrioritySort",
   queueSort: ({ priority, since }) => `${digits(priorityMost - priority)}/${digits(since)}`,
 })
 
-/** Above every priority there is. */
+/** Higher than any valid priority. */
 const priorityMost = 2 ** 31
 
 const digits = (n: number): string => String(n).padStart(16, "0")

@@ -2,7 +2,7 @@ import { plugin, reject } from "../framework.ts"
 
 const name = "SchedulingGates"
 
-/** Keeps a Pod out of the queue while somebody holds a gate. Woken when the last gate goes. */
+/** Keeps a Pod out of the active queue while it has scheduling gates. Requeues when the last gate is removed. */
 export const schedulingGates = plugin({
   name,
   preEnqueue({ spec }) {

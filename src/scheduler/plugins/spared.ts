@@ -2,7 +2,7 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { counts, type DisruptionBudget } from "../../api/rules/disruption-budgets.ts"
 
 /**
- * Those whose end would break a disruption budget, of Pods that would end one after the other; here an empty selector takes nothing.
+ * The Pods whose eviction, in this order, would violate a disruption budget. Here an empty selector matches nothing.
  * Upstream: filterPodsWithPDBViolation.
  */
 export function spared(pods: readonly Pod[], budgets: readonly DisruptionBudget[]): ReadonlySet<Pod> {
@@ -10,7 +10,7 @@ export function spared(pods: readonly Pod[], budgets: readonly DisruptionBudget[
   const found = new Set<Pod>()
   for (const pod of pods) {
     for (const [budget, allowed] of left) {
-      // Who was promised to go has been counted.
+      // Pods in disruptedPods are already subtracted from the budget.
       if (!counts(budget, pod) || budget.status?.disruptedPods?.[pod.metadata.name] !== undefined) continue
       left.set(budget, allowed - 1)
       if (allowed <= 0) found.add(pod)

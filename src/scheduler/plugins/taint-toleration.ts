@@ -7,8 +7,9 @@ const name = "TaintToleration"
 const rejection = reject(name, "UnschedulableAndUnresolvable", "node(s) had untolerated taint(s)")
 
 /**
- * Taints that are not tolerated keep a Pod away; those that only ask make a node less liked. `comparing` lets Gt and Lt count (a gate
- * that is off in 1.36). Woken by a node that is new or has lost the taint, and by the Pod's own new tolerations.
+ * Filters out nodes with untolerated taints, and lowers the score for PreferNoSchedule taints. `comparing` enables the
+ * Gt and Lt operators (a feature gate that is off in 1.36). Requeues when a node is added or loses the taint, or the
+ * Pod's tolerations change.
  */
 export function taintToleration({ comparing = false }: { readonly comparing?: boolean } = {}): Plugin {
   const repels = (pod: Pod, node: Node | undefined): boolean =>
