@@ -1,6 +1,6 @@
 import type { Ability, Finding } from "../resilience/failure-impact/contract.ts"
 
-/** What a cluster can do, and what was seen when it was tried. */
+/** The result of each test of a cluster capability. */
 const found: Readonly<Record<Finding["say"], string>> = {
   "reads/answered": "kubectl get nodes succeeded.",
   "reads/failed": "kubectl get nodes failed: {{text}}",

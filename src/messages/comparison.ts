@@ -1,4 +1,4 @@
-/** What stands beside two branches that are compared. */
+/** Text for the comparison of two branches. */
 export const comparison = {
   waiting: "Comparing…",
   title: "Compare two branches",

@@ -1,6 +1,6 @@
 import { views } from "./views.ts"
 
-/** Texts of the diagram: Pods, Services, what waits, what lies outside, and what of it is looked at. */
+/** Text for the diagram: Pods, Services, unscheduled Pods, external hosts and filters. */
 export const diagram = {
   views,
   pod: {
@@ -54,7 +54,7 @@ export const diagram = {
   },
 } as const
 
-/** Which messages the picture shows. */
+/** The filter for which messages the diagram shows. */
 export const packets = {
   title: "Messages to show",
   api: "API requests and watches",

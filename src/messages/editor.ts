@@ -1,4 +1,4 @@
-/** Texts of the editor and of what it applies. */
+/** Text for the editor and the results of applying a manifest. */
 export const editor = {
   label: "Kubernetes manifests, YAML",
   empty: "# Write or paste Kubernetes YAML here, or choose an example.\n",
@@ -49,7 +49,7 @@ export const commands = {
   stdin_other: "with {{count}} lines of YAML",
 } as const
 
-/** A new world. */
+/** The New cluster dialog. */
 export const cluster = {
   fresh: "New cluster",
   freshTitle: "Create a new cluster?",

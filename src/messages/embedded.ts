@@ -1,4 +1,7 @@
-/** What the loader says in the page around, before the cluster is there: kept apart, for it weighs on every page that embeds one. */
+/**
+ * The loader's text on the host page, shown before the cluster loads. It is separate because every embedding page
+ * downloads it.
+ */
 export const poster = {
   title: "A simulated Kubernetes cluster that runs in this page",
   start: "Start the cluster",
@@ -11,7 +14,7 @@ export const poster = {
   runHint: "Apply this manifest to the cluster on this page",
 } as const
 
-/** What an embedded cluster says besides what the page does. */
+/** Additional text for an embedded cluster. */
 export const embedded = {
   reset: "Reset",
   play: "Play",

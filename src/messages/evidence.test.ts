@@ -12,7 +12,7 @@ import { sayLine } from "./say.ts"
 
 openCatalogue()
 
-/** Keys that are put together, and a registration's step that looks like one. */
+/** Keys that are built at run time, and a node registration step whose name looks like a key. */
 const madeUp = ["serviceaccount/missing", "root-ca-certificate-publisher/missing"]
 const steps = ["kubelet/csinode"]
 
@@ -20,12 +20,15 @@ const lines: Readonly<Record<string, string>> = en.line
 const keyIn = ({ say, about = {} }: Pick<Evidence, "say" | "about">): string =>
   typeof about["context"] === "string" ? `${say}_${about["context"]}` : say
 
-/** What was wrong with the words for decisions: none, or an argument that the decision does not give. */
+/**
+ * Problems with the messages for these decisions: a missing message, or a placeholder that the decision does not
+ * supply.
+ */
 function faults(evidence: Iterable<Evidence>): readonly string[] {
   const found = new Set<string>()
   for (const { say, about = {} } of evidence) {
     const words = lines[keyIn({ say, about })] ?? lines[say]
-    // Those that are a line of their own are filled by linesOfDecision.
+    // Decisions with their own event line get their values from linesOfDecision.
     if (words === undefined && !Object.keys(lines).some((key) => key.startsWith(`${say}_`)))
       found.add(`${say} has no words`)
     if (words !== undefined && say in evidenceLines)
@@ -35,7 +38,7 @@ function faults(evidence: Iterable<Evidence>): readonly string[] {
   return [...found].sort()
 }
 
-/** The sources of the components. */
+/** The contents of the non-test source files in a folder. */
 const sources = (folder: string): readonly string[] =>
   readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
     entry.isDirectory()
@@ -45,8 +48,8 @@ const sources = (folder: string): readonly string[] =>
         : [],
   )
 
-describe("the words for decisions", () => {
-  it("are there for every key that a component can say, and for no other", () => {
+describe("decision messages", () => {
+  it("exist for exactly the keys that components emit", () => {
     const text = ["autoscaler", "controllers", "scheduler", "client", "apiserver", "kubelet", "operator", "sim"]
       .flatMap((room) => sources(`src/${room}`))
       .join("\n")
@@ -70,14 +73,14 @@ describe("the words for decisions", () => {
     ).toEqual([])
   })
 
-  it("have all their arguments, whatever happens to a cluster", () => {
+  it("have all their placeholders filled under random faults", () => {
     const evidence: Evidence[] = []
     for (const seed of [1, 2, 3]) swarm(seed, { explained: (_, each) => void evidence.push(each) })
     expect(new Set(evidence.map(({ say }) => say)).size).toBeGreaterThan(25)
     expect(faults(evidence)).toEqual([])
   }, 120_000)
 
-  it("read as they should", () => {
+  it("match the expected wording", () => {
     const lab = new Lab(1, { nodes: 2, profile: 1 })
     const witness = new Witness(lab.world)
     lab.ask("POST", "/apis/apps/v1/namespaces/default/deployments", nginx("nginx:1.27", 2))

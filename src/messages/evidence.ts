@@ -1,6 +1,7 @@
 /**
- * Why a component decided what it did, by the key that it says. Each is a whole sentence of who decided and what was seen; a suffix after
- * the key is the `context` of the decision.
+ * Explanations of components' decisions, by evidence key. Each is a full sentence that names the component and what it
+ * observed.
+ * A suffix after the key is the decision's `context`.
  */
 export const evidenceLines = {
   "operator/write":

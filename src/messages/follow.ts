@@ -1,4 +1,4 @@
-/** Following what the reader did, hop by hop. */
+/** Text for following the user's last action hop by hop. */
 export const followMessages = {
   begin: "Follow your last action step by step",
   end: "Stop following",

@@ -1,4 +1,4 @@
-/** One sentence for each kind: what is this? Under the kind's name, as a learner meets it. */
+/** A one-sentence description of each kind, by kind name. */
 export const kinds = {
   Pod: "A Pod is a group of one or more containers that run on the same node and share an IP address.",
   Deployment:

@@ -1,4 +1,4 @@
-/** The lesson pane: what stands round the words of lessons, which are files of their own. */
+/** The lesson pane's interface. The lessons' own text is in their files. */
 export const lesson = {
   title: "Lessons",
   open: "Lessons",

@@ -4,7 +4,7 @@ import { requestLines } from "./requests.ts"
 import { gatewayLines } from "./network.ts"
 import { whyNotLines } from "./why.ts"
 
-/** Which part noticed what the engine tells of objects, and of the laptop. */
+/** The actor that each line about objects or the laptop is attributed to. */
 const objectNoticed = {
   "http/request": "{{client}}",
   "http/request_unnamed": "An API client",
@@ -38,7 +38,7 @@ const objectNoticed = {
   "etcd/elected": "etcd",
 } as const
 
-/** What it tells. */
+/** Lines about objects and the laptop. */
 const objectLines = {
   "http/request": "sent {{method}} {{path}}",
   "http/request_unnamed": "sent {{method}} {{path}}",
@@ -91,7 +91,7 @@ const objectLines = {
   "namespace/gone": "Namespace {{name}} and all its objects deleted.",
 } as const
 
-/** What a play does from outside the cluster, and what becomes of it. */
+/** Lines about a scenario's faults, actions and goals. */
 const faultLines = {
   "fault/NodeCrash": "crashed {{on}}.",
   "fault/KernelHang": "froze {{on}}.",
@@ -122,14 +122,14 @@ const faultLines = {
   "play/goal-failed": "Goal {{name}} failed.",
 } as const
 
-/** Who did so. */
+/** The actor that fault lines are attributed to. */
 const faultNoticed = Object.fromEntries(
   Object.keys(faultLines)
     .filter((say) => !say.startsWith("play/goal"))
     .map((say) => [say, "The scenario"]),
 ) as { readonly [K in keyof typeof faultLines]?: "The scenario" }
 
-/** What the reader tells who directs a play. */
+/** Lines about the user's inputs to a scenario. */
 const playNoticed = {
   "play/start": "You",
   "play/mark": "You",
@@ -158,7 +158,7 @@ const playLines = {
   "play/end": "ended the run.",
 } as const
 
-/** What is told of the traffic that users send. */
+/** Lines about simulated user traffic. */
 const trafficNoticed = { "traffic/start": "You", "traffic/stop": "You", "traffic/rate": "You" } as const
 
 const trafficLines = {
@@ -167,7 +167,7 @@ const trafficLines = {
   "traffic/rate": "set traffic flow {{id}} to {{rate}} req/s.",
 } as const
 
-/** What is told of machines that come and go. */
+/** Lines about adding and removing machines. */
 const topologyNoticed = {
   "topology/add-node": "You",
   "topology/remove-node": "You",

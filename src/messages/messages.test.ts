@@ -15,7 +15,7 @@ const line = (say: string, about: Said["about"], tone: Said["tone"] = "normal"):
   interesting: true,
 })
 
-test("lines name who noticed, and what the reader did is said to the reader", () => {
+test('lines name the responsible component, and address the user as "You"', () => {
   expect(lineText(line("node/unknown", { name: "node-2" }, "warning"))).toMatch(
     /^Node lifecycle controller: Node node-2 did not renew its Lease/,
   )
@@ -33,7 +33,7 @@ test("lines name who noticed, and what the reader did is said to the reader", ()
   ).toBe("node-controller: Node <node-2> (Node node-2, NodeNotReady)")
 })
 
-test("a line says one as one, and many as many, whatever its context", () => {
+test("lines use singular and plural correctly in every context", () => {
   const ready = (about: Said["about"]): string => lineText(line("service/endpoints", { service: "web", ...about }))
   expect(ready({ count: 1 })).toBe("EndpointSlice controller: Service web has 1 ready endpoint.")
   expect(ready({ count: 2 })).toMatch(/ 2 ready endpoints\.$/)
@@ -45,21 +45,21 @@ test("a line says one as one, and many as many, whatever its context", () => {
   )
 })
 
-test("every kind that is served has its one sentence", () => {
+test("every served kind has a description", () => {
   const served = builtinRegistry.kinds.filter(({ verbs }) => verbs.includes("get")).map(({ kind }) => kind)
   expect(Object.keys(en.kinds).sort()).toEqual([...new Set(served)].sort())
 })
 
-test("a line that the catalogue lacks shows itself rather than nothing", () => {
+test("a line without a message falls back to its key and values", () => {
   expect(lineText(line("pod/new-thing", { name: "web" }))).toBe("pod/new-thing web")
 })
 
-test("a language without a catalogue is said in English", () => {
+test("a language without a catalogue falls back to English", () => {
   expect(speak("tlh")).toBe("en")
   expect(lineText(line("host/crash", { host: "node-2" }, "learner"))).toBe("You crashed the machine node-2.")
 })
 
-test("every part that noticed has a line, and every learner's action a name, a hint and a line", () => {
+test("every attribution has a line, and every learner action has a name, a hint and a line", () => {
   for (const say of Object.keys(en.noticed))
     expect(Object.keys(en.line).filter((key) => key === say || key === `${say}_other`)).toHaveLength(1)
   const actions = Object.keys(en.line).filter((say) => /^(host|process|link)\//.test(say))
@@ -70,7 +70,7 @@ test("every part that noticed has a line, and every learner's action a name, a h
   }
 })
 
-test("every fault that can be made has its words: what it is, what is told of it, and each of its settings", () => {
+test("every fault has a name, an event line and a label for each setting", () => {
   for (const kind of faultKinds) {
     expect(en.scenario.fault).toHaveProperty(kind)
     expect(en.line).toHaveProperty([`fault/${kind}`])

@@ -1,4 +1,4 @@
-/** The examples, each an idea of the documentation. */
+/** Titles of the example manifests, each of which shows a concept from the documentation. */
 export const example = {
   web: "Deployment and Service: three web servers",
   "config-map-env": "ConfigMap as environment variables",
@@ -21,7 +21,7 @@ export const example = {
   "crash-loop": "CrashLoopBackOff: a crashing container",
 } as const
 
-/** What can be done to an object. */
+/** Actions on an object. */
 export const command = {
   title: "Actions",
   edit: "Edit",
@@ -37,7 +37,7 @@ export const command = {
   again: "Press again to delete",
 } as const
 
-/** The details of an object. */
+/** The object inspector. */
 export const inspector = {
   views: "Views of {{name}}",
   summary: "Summary",
@@ -84,7 +84,7 @@ export const inspector = {
   init: "init",
 } as const
 
-/** All objects by kind. */
+/** The explorer, which lists all objects by kind. */
 export const explorer = {
   search: "Search by name",
   more_one: "and {{count}} more: search for it by name",

@@ -1,4 +1,4 @@
-/** Why machines don't come or go. */
+/** Why adding or removing machines is refused. */
 const topologyRefused = {
   "zone/unknown": "there is no zone {{zone}}: zones are {{first}} to {{last}}",
   "zone/plane": "{{zone}} contains a control plane node and cannot be removed",
@@ -9,7 +9,7 @@ const topologyRefused = {
   "node/none": "there is no node {{node}}",
 } as const
 
-/** Why users don't send what was asked for. */
+/** Why a traffic request is refused. */
 const trafficRefused = {
   "users/none": "this cluster has no client machine to send traffic from",
   "flow/none": "traffic flow {{id}} does not exist",

@@ -1,4 +1,4 @@
-/** A request's way through the API server, and why a stage refused it. */
+/** The stages of a request in the API server, and why one refused it. */
 export const requestLines = {
   "request/user": "User {{user}}, in the groups {{groups}}.",
   "request/impersonated": "Impersonated by {{user}}.",

@@ -1,4 +1,7 @@
-/** The window of "Test my manifest". The engine words the causes and advice, which the command line shares. */
+/**
+ * The "Test my manifest" dialog. The text of causes and advice comes from the engine, because the command line shares
+ * it.
+ */
 export const resilience = {
   button: "Test",
   hint: "Test my manifest: measure its availability through a rollout, a drain and outages",

@@ -6,18 +6,20 @@ type Leaves<T, Prefix extends string = ""> = {
   [K in keyof T & string]: T[K] extends string ? `${Prefix}${WithoutNumber<K>}` : Leaves<T[K], `${Prefix}${K}>`>
 }[keyof T & string]
 
-/** A text that is said of one and of many has one name, and takes `count`. */
+/** Singular and plural forms share one key, and are selected by `count`. */
 type WithoutNumber<K extends string> = K extends `${infer Base}_${"one" | "other"}` ? Base : K
 
-/** The name of a text, with `>` between its levels: keys of the engine hold slashes, hints hold dots. */
+/**
+ * A key of the catalogue. Levels are separated by `>`, because engine keys contain slashes and hint keys contain dots.
+ */
 export type Message = Leaves<typeof en>
 
 export type Text = (message: Message, values?: TOptions) => string
 
-/** Texts without values, which components look up again with every render. */
+/** Caches messages without values, which components look up on every render. */
 const plainTexts = new Map<string, string>()
 
-/** Makes texts ready to be said; nothing is fetched, so they are ready at once. */
+/** Initializes i18next with these messages. Nothing is fetched, so they are available at once. */
 export function openTexts(texts: object): void {
   plainTexts.clear()
   void i18next.init({
@@ -27,20 +29,20 @@ export function openTexts(texts: object): void {
     keySeparator: ">",
     nsSeparator: false,
     initAsync: false,
-    // React escapes what it shows.
+    // React escapes text itself.
     interpolation: { escapeValue: false },
     missingInterpolationHandler: () => "",
   })
 }
 
-/** Speaks another language where there is a catalogue in it; gives the one that is spoken. */
+/** Switches to a language if it has a catalogue, and returns the language in use. */
 export function speak(language: string): string {
   plainTexts.clear()
   void i18next.changeLanguage(language)
   return i18next.resolvedLanguage ?? "en"
 }
 
-/** The language that was asked for, whether the catalogue has it or not: a lesson may. */
+/** The requested language, even without a catalogue for it, since a lesson may have that translation. */
 export const askedLanguage = (): string => i18next.language.split("-")[0] ?? "en"
 
 const translate = i18next.t.bind(i18next) as unknown as Text
@@ -53,7 +55,7 @@ export const sayText: Text = (message, values) => {
   return text
 }
 
-/** A line of the engine in words, and the part that noticed, where one did. A key that the catalogue lacks shows itself. */
+/** Formats an event line, and names the component that it is attributed to, if any. An unknown key is shown as is. */
 export function sayLine({ say, about }: Pick<Said, "say" | "about">): { readonly who: string; readonly what: string } {
   const t = sayText as (key: string, values?: TOptions) => string
   const values = Object.fromEntries(Object.entries(about).map(([name, value]) => [name, onClock(value)]))
@@ -64,17 +66,17 @@ export function sayLine({ say, about }: Pick<Said, "say" | "about">): { readonly
   }
 }
 
-/** A time as an object has it reads as the cluster's clock shows it. */
+/** Shortens a timestamp to its time of day, as the cluster's clock shows it. */
 const onClock = (value: string | number): string | number =>
   typeof value === "string" && /^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(value) ? value.slice(11, 19) : value
 
-/** The same in one string. */
+/** Formats an event line and its attribution as one string. */
 export function lineText(line: Pick<Said, "say" | "about" | "tone">): string {
   const { who, what } = sayLine(line)
   if (who === "") return what
   return line.tone === "learner" ? `${who} ${what}` : `${who}: ${what}`
 }
 
-/** A text by a key that the engine gives, as why>here. */
+/** Looks up a message by a key that the engine supplies, such as why>here. */
 export const textOf = (key: string, values?: TOptions): string =>
   (sayText as (name: string, values?: TOptions) => string)(key, values)

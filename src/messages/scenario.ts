@@ -1,4 +1,4 @@
-/** The scenario pane: what stands round the words of scenarios, which are files of their own. */
+/** The scenario pane's interface. The scenarios' own text is in their files. */
 export const scenario = {
   hint: "Respond to a simulated incident and meet its goals.",
   openHint: "Select the scenario and any manifests it references.",

@@ -1,4 +1,4 @@
-/** What the page says of keeping clusters, opening and sharing them. */
+/** Text for saving, opening and sharing clusters. */
 export const share = {
   clusters: "Clusters",
   kept: "Saved in this browser",

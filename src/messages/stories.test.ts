@@ -7,7 +7,7 @@ import { storyText } from "./story-text.ts"
 
 openCatalogue()
 
-/** What the learner does and asks, and the stories that are told: times are seconds of the world. */
+/** Runs a script of actions and questions, and returns the explanations as text. Times are simulated seconds. */
 const told = (manifests: Readonly<Record<string, JsonObject>>, script: string): string =>
   new StoryScript(manifests, viewHosts)
     .play(script)
@@ -42,7 +42,7 @@ const service: JsonObject = {
 }
 
 describe("why", () => {
-  it("a Pod that was deleted is replaced", () => {
+  it("explains the replacement of a deleted Pod", () => {
     expect(
       told(
         { web: deployment("web") },
@@ -73,7 +73,7 @@ describe("why", () => {
     `)
   })
 
-  it("a Pod was evicted after its machine crashed", () => {
+  it("explains a Pod evicted after its machine crashed", () => {
     const tolerations = ["not-ready", "unreachable"].map((key) => ({
       key: `node.kubernetes.io/${key}`,
       operator: "Exists",
@@ -143,7 +143,7 @@ describe("why", () => {
     `)
   })
 
-  it("a Pod is Pending because no node has enough cpu", () => {
+  it("explains a Pod that is Pending because no node has enough cpu", () => {
     expect(
       told(
         { big: deployment("big", { replicas: 1, container: { resources: { requests: { cpu: "6" } } } }) },
@@ -187,7 +187,7 @@ describe("why", () => {
     `)
   })
 
-  it("a Pod is Pending because of a taint", () => {
+  it("explains a Pod that is Pending because of a taint", () => {
     expect(
       told(
         { web: deployment("web", { replicas: 1, pod: { nodeSelector: { "kubernetes.io/hostname": "node-1" } } }) },
@@ -218,7 +218,7 @@ describe("why", () => {
     `)
   })
 
-  it("an image has a typo", () => {
+  it("explains a misspelled image", () => {
     expect(
       told(
         { web: deployment("web", { replicas: 1, container: { image: "ngnix:1.27" } }) },
@@ -253,7 +253,7 @@ describe("why", () => {
     `)
   })
 
-  it("a container crashes again and again", () => {
+  it("explains a crash loop", () => {
     expect(
       told(
         {
@@ -296,7 +296,7 @@ describe("why", () => {
     `)
   })
 
-  it("a rollout is stuck", () => {
+  it("explains a stuck rollout", () => {
     expect(
       told(
         { web: deployment("web", { spec: { progressDeadlineSeconds: 30 } }) },
@@ -328,7 +328,7 @@ describe("why", () => {
     `)
   })
 
-  it("an endpoint is not ready", () => {
+  it("explains an endpoint that is not ready", () => {
     expect(
       told(
         {
@@ -388,7 +388,7 @@ describe("why", () => {
     `)
   })
 
-  it("a namespace does not go", () => {
+  it("explains a namespace stuck in Terminating", () => {
     const held = {
       apiVersion: "v1",
       kind: "ConfigMap",
@@ -432,7 +432,7 @@ describe("why", () => {
     `)
   })
 
-  it("the controller manager was restarted and leads again", () => {
+  it("explains the controller manager regaining leadership after a restart", () => {
     expect(
       told(
         {},

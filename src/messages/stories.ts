@@ -1,4 +1,4 @@
-/** What a chain of a story answers; in the page and in commands. */
+/** The question that each chain of an explanation answers. Used by the page and the CLI. */
 export const storyTitles = {
   going: "Why is it being deleted?",
   state: "Why is it in this state?",
@@ -10,7 +10,7 @@ export const storyTitles = {
   unknown: "no history found for {{subject}}",
 } as const
 
-/** What a story tells that is no line of its own. */
+/** Sentences that occur only in explanations, not in the event log. */
 export const storyLines = {
   "why/made": "{{kind}} {{name}} created.",
   "why/changed": "{{kind}} {{name}} updated.",

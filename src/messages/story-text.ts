@@ -2,7 +2,7 @@ import type { Micros } from "../base/time.ts"
 import type { Reason, Story } from "../why/contract.ts"
 import { lineText, textOf } from "./say.ts"
 
-/** A story in lines of text: each chain under what it answers, each sentence after its time. */
+/** Formats an explanation as text: each chain under its question, and each sentence after its time. */
 export function storyText({ chains, waits }: Story, timeOf: (at: Micros) => string): string {
   const told = chains.flatMap(({ asks, sentences }) => [
     textOf(asks),

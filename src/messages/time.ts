@@ -1,4 +1,4 @@
-/** Going back and forth in time, its branches, and comparing them. */
+/** Text for the timeline, rewinding and branches. */
 export const time = {
   track: "Timeline position",
   trackHint:

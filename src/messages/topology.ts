@@ -1,4 +1,4 @@
-/** What the page says where machines and zones are added and taken away. */
+/** Text for adding and removing machines and zones. */
 export const topology = {
   open: "Machines and zones",
   addNode: "Add a node in {{zone}}",

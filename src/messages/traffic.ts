@@ -1,4 +1,4 @@
-/** Requests of users to Services: starting them, and what becomes of them. */
+/** Text for starting simulated user traffic and showing its results. */
 export const traffic = {
   loading: "Loading the charts…",
   say: {

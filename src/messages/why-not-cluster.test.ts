@@ -13,7 +13,7 @@ openCatalogue()
 const told = (reasons: readonly Reason[], depth = 0): readonly string[] =>
   reasons.flatMap((reason) => [`${"  ".repeat(depth)}${sayLine(reason).what}`, ...told(reason.reasons, depth + 1)])
 
-/** The reasons in a whole cluster, with drawn names and times left out. */
+/** The reasons found in a running cluster, with random name suffixes and times masked. */
 function why(lab: Lab, key: string): readonly string[] {
   const [kernel] = lab.world.kernels
   if (!kernel) return []
@@ -33,7 +33,7 @@ const big = {
 }
 const pods = "/api/v1/namespaces/default/pods"
 
-test("a Pod that is too large: what each node has against it, in its plugin's words, and what the scheduler said in sum", () => {
+test("an oversized Pod gets the scheduler's summary, and each node's rejection with its plugin", () => {
   const lab = new Lab()
   lab.ask("POST", pods, big)
   lab.run(seconds(3))
@@ -44,7 +44,7 @@ test("a Pod that is too large: what each node has against it, in its plugin's wo
   ])
 })
 
-test("a typo in an image is found from the Deployment downwards, while the old Pods stay", () => {
+test("a Deployment is traced to a misspelled image, while its old Pods remain", () => {
   const lab = new Lab()
   lab.ask("POST", deployments, nginx())
   lab.run(seconds(15))
@@ -63,7 +63,7 @@ test("a typo in an image is found from the Deployment downwards, while the old P
   ])
 })
 
-test("a crash of a machine is found from the Service downwards: endpoint, Pod, kubelet, Lease, machine", () => {
+test("a Service is traced to a crashed machine, through endpoint, Pod, kubelet and Lease", () => {
   const lab = new Lab()
   lab.ask("POST", deployments, nginx())
   lab.ask("POST", "/api/v1/namespaces/default/services", {
@@ -84,7 +84,7 @@ test("a crash of a machine is found from the Service downwards: endpoint, Pod, k
   ])
 })
 
-test("a namespace that is held says by what, and a scheduler that is stopped says so", () => {
+test("names the finalizer that blocks a namespace, and a stopped scheduler", () => {
   const lab = new Lab()
   lab.ask("POST", "/api/v1/namespaces", { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } })
   lab.run(seconds(2))
@@ -110,7 +110,7 @@ test("a namespace that is held says by what, and a scheduler that is stopped say
   ])
 })
 
-test("a scheduler without its binding: the stage that refused it, and what is missing", () => {
+test("a scheduler without its ClusterRoleBinding gets the refusing stage and the missing permission", () => {
   const lab = new Lab()
   lab.ask("DELETE", "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/system:kube-scheduler")
   lab.ask("POST", pods, { ...big, spec: { containers: [{ name: "main", image: "nginx" }] } })

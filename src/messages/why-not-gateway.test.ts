@@ -37,7 +37,7 @@ function whyRoute(parentRef: JsonObject, conditions?: readonly JsonObject[]): re
   }).map((reason) => sayLine(reason).what)
 }
 
-test("a route that forgot its Gateway's namespace is told where the Gateway is", () => {
+test("a route that omits its Gateway's namespace gets a hint where the Gateway is", () => {
   expect(whyRoute({ name: "public" })).toEqual([expect.stringContaining("To attach to infra/public, set namespace")])
 })
 

@@ -12,7 +12,7 @@ import { sayLine } from "./say.ts"
 openCatalogue()
 
 const epochMicros = Date.parse("2026-01-01T12:00:00Z") * 1000
-/** Everything is asked ten minutes in. */
+/** Every case is evaluated ten minutes after the start. */
 const now = seconds(600)
 const at = (clock: string): string => `2026-01-01T12:${clock}Z`
 
@@ -76,7 +76,7 @@ function seen({ objects, machines = [controlPlane(), worker()], decision }: Scen
   }
 }
 
-/** The tree of reasons as a reader meets it: since when, and the sentence; what is below a reason stands below it. */
+/** Formats a tree of reasons as indented lines, each with its start time and sentence. */
 function told(reasons: readonly Reason[], depth = 0): readonly string[] {
   return reasons.flatMap((reason) => {
     const { who, what } = sayLine(reason)
@@ -181,7 +181,7 @@ const pending: readonly Case[] = [
     ["20 s: web-1 sets schedulerName to mine, but no such scheduler is running."],
   ],
   [
-    "each node's objection, by the plugin",
+    "each node's rejection, with its plugin",
     webPod,
     {
       objects: [
@@ -206,7 +206,7 @@ const pending: readonly Case[] = [
     ],
   ],
   [
-    "room that is being made",
+    "a preemption in progress",
     webPod,
     {
       objects: [unbound()],
@@ -218,7 +218,7 @@ const pending: readonly Case[] = [
     ],
   ],
   [
-    "what a scheduler wrote that has forgotten its decisions",
+    "the PodScheduled condition after a scheduler restart",
     webPod,
     {
       objects: [
@@ -274,7 +274,7 @@ const pending: readonly Case[] = [
 
 const pull = 'Back-off pulling image "ngnix": ErrImagePull: docker.io/library/ngnix:latest: not found.'
 const bound: readonly Case[] = [
-  ["nothing, where it is ready", webPod, { objects: [readyPod()] }, []],
+  ["nothing if it is ready", webPod, { objects: [readyPod()] }, []],
   [
     "a machine that is off",
     webPod,
@@ -318,7 +318,7 @@ const bound: readonly Case[] = [
     ["web-1 is bound to Node node-9, which does not exist."],
   ],
   [
-    "an image that the registry does not have: its words, how often, and when again",
+    "a missing image, with the error, the attempts and the next retry",
     webPod,
     {
       objects: [
@@ -331,7 +331,7 @@ const bound: readonly Case[] = [
     ],
   ],
   [
-    "an image name that is none",
+    "an invalid image name",
     webPod,
     { objects: [pod({ status: waiting("InvalidImageName", "couldn't parse") })] },
     ["Image ngnix for container nginx is unavailable, and the kubelet will not pull it: couldn't parse"],
@@ -365,7 +365,7 @@ const bound: readonly Case[] = [
     ],
   ],
   [
-    "a liveness probe that has the kubelet end it",
+    "a kill after a failed liveness probe",
     webPod,
     {
       objects: [
@@ -423,7 +423,7 @@ const bound: readonly Case[] = [
     ["570 s: Container nginx is running, but its startup probe has not succeeded yet."],
   ],
   [
-    "an init container, and what that lacks",
+    "an init container, and what blocks it",
     webPod,
     {
       objects: [
@@ -468,7 +468,7 @@ const bound: readonly Case[] = [
     ],
   ],
   [
-    "an image that is on its way",
+    "an image that is being pulled",
     webPod,
     {
       objects: [
@@ -479,7 +479,7 @@ const bound: readonly Case[] = [
     ['590 s: The kubelet on node-1 is pulling an image for web-1: Pulling image "nginx"'],
   ],
   [
-    "a condition that it asks for",
+    "a readiness gate",
     webPod,
     {
       objects: [
@@ -492,7 +492,7 @@ const bound: readonly Case[] = [
     ["web-1 has a readiness gate, and its condition example.com/ready is not True."],
   ],
   [
-    "that it has failed for good",
+    "a permanent failure",
     webPod,
     { objects: [pod({ status: { phase: "Failed", reason: "Evicted", message: "The node was low on memory." } })] },
     ["web-1 has failed and will not be restarted: Evicted. The node was low on memory."],
@@ -568,7 +568,7 @@ const workloads: readonly Case[] = [
     ["22 s: web-1 is not ready.", "  Image ngnix for container nginx could not be pulled: not found."],
   ],
   [
-    "a Service whose Pod is ready and not told of",
+    "a Service whose ready Pod is not in an EndpointSlice yet",
     "services/default/web",
     {
       objects: [service, slice(false), readyPod()],
@@ -579,9 +579,9 @@ const workloads: readonly Case[] = [
       "  500 s: kube-controller-manager on control-plane is stopped.",
     ],
   ],
-  ["a Service that is well", "services/default/web", { objects: [service, slice(true), readyPod()] }, []],
+  ["nothing for a healthy Service", "services/default/web", { objects: [service, slice(true), readyPod()] }, []],
   [
-    "a rollout that hangs: the new Pod, and what it must keep meanwhile",
+    "a stuck rollout: the new Pod, and why old Pods remain",
     "deployments/default/web",
     {
       objects: [
@@ -652,7 +652,7 @@ const workloads: readonly Case[] = [
     ["The rollout of web is paused. Continue it with kubectl rollout resume."],
   ],
   [
-    "an autoscaler that knows nothing of its target",
+    "an autoscaler that cannot scale its target",
     "horizontalpodautoscalers/default/web",
     {
       objects: [
@@ -677,7 +677,7 @@ const workloads: readonly Case[] = [
     ["More replicas are needed, but web is limited by maxReplicas: 6."],
   ],
   [
-    "an autoscaler that is well",
+    "nothing for a healthy autoscaler",
     "horizontalpodautoscalers/default/web",
     { objects: [hpa({ type: "ScalingLimited", status: "True", reason: "TooFewReplicas" })] },
     [],
@@ -695,7 +695,7 @@ const workloads: readonly Case[] = [
     ],
   ],
   [
-    "a Deployment that is as it is wanted",
+    "nothing for a Deployment in its desired state",
     "deployments/default/web",
     { objects: [deployment({}, { replicas: 3, updatedReplicas: 3, readyReplicas: 3, availableReplicas: 3 })] },
     [],
@@ -740,7 +740,7 @@ const workloads: readonly Case[] = [
     ],
   ],
   [
-    "a node that is not for a DaemonSet",
+    "a node that a DaemonSet excludes",
     "daemonsets/default/agent",
     {
       objects: [
@@ -783,7 +783,7 @@ const shop = (rest: JsonObject = {}): JsonObject => ({
 })
 const others: readonly Case[] = [
   [
-    "a finalizer that is somebody's own",
+    "a third-party finalizer",
     "configmaps/default/a",
     {
       objects: [
@@ -799,7 +799,7 @@ const others: readonly Case[] = [
     ],
   ],
   [
-    "dependents that go first",
+    "dependents that are deleted first",
     "replicasets/default/web-b",
     {
       objects: [
@@ -884,7 +884,7 @@ const others: readonly Case[] = [
     ],
   ],
   [
-    "a Node that nothing is heard of",
+    "a Node without heartbeats",
     "nodes/node-1",
     {
       objects: [node({}, { status: "Unknown" }), lease("kube-node-lease", "node-1", at("08:00.000000"))],
@@ -896,7 +896,7 @@ const others: readonly Case[] = [
     ],
   ],
   [
-    "a Node whose kubelet says that it is not ready",
+    "a Node that its kubelet reports as not ready",
     "nodes/node-1",
     { objects: [node({}, { status: "False", reason: "KubeletNotReady", message: "no network yet" })] },
     ["540 s: The kubelet on node-1 reports that the node is not ready: KubeletNotReady. no network yet"],
@@ -910,34 +910,34 @@ const others: readonly Case[] = [
     ],
   ],
   [
-    "a kind that nobody acts on",
+    "an unsimulated kind",
     "podtemplates/default/db",
     {
       objects: [{ apiVersion: "v1", kind: "PodTemplate", metadata: { name: "db", namespace: "default" } }],
     },
     ["PodTemplate is not simulated: db is stored, but has no effect."],
   ],
-  ["nothing that is not there", "pods/default/nobody", { objects: [] }, []],
-  ["nothing that is no kind", "hosts/laptop", { objects: [] }, []],
+  ["nothing for a missing object", "pods/default/nobody", { objects: [] }, []],
+  ["nothing for an unknown kind", "hosts/laptop", { objects: [] }, []],
 ]
 
-describe("why not: a Pod that no node has tells of", () => {
+describe("why not: an unscheduled Pod reports", () => {
   it.each(pending)("%s", (_, key, scene, lines) => expect(why(key, scene)).toEqual(lines))
 })
 
-describe("why not: a Pod that has a node tells of", () => {
+describe("why not: a scheduled Pod reports", () => {
   it.each(bound)("%s", (_, key, scene, lines) => expect(why(key, scene)).toEqual(lines))
 })
 
-describe("why not: a workload or a Service tells of", () => {
+describe("why not: a workload or Service reports", () => {
   it.each(workloads)("%s", (_, key, scene, lines) => expect(why(key, scene)).toEqual(lines))
 })
 
-describe("why not: what is to go, a Node, and the rest tell of", () => {
+describe("why not: terminating objects, Nodes and other kinds report", () => {
   it.each(others)("%s", (_, key, scene, lines) => expect(why(key, scene)).toEqual(lines))
 })
 
-it("of many only so many are listed, and the rest is counted", () => {
+it("lists a limited number of reasons and counts the rest", () => {
   const rejections = Object.fromEntries(
     Array.from({ length: 40 }, (_, i) => [
       `node-${i}`,
@@ -949,5 +949,5 @@ it("of many only so many are listed, and the rest is counted", () => {
   expect(lines.at(-1)).toBe("  15 more.")
 })
 
-it("times are those of the model", () =>
+it("reports times in simulated time", () =>
   expect(waitsOf(webPod, seen({ objects: [unbound()] }))[0]?.since).toBe(seconds(20) satisfies Micros))

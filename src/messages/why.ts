@@ -1,4 +1,7 @@
-/** Why something is not as it is wanted: what `waitsOf` finds, as sentences. Each names the part that would have to act. */
+/**
+ * Messages for the reasons that `blockersOf` finds why an object is not in its desired state. Each names the component
+ * that must act.
+ */
 export const whyNotLines = {
   "not/more_one": "{{count}} more.",
   "not/more_other": "{{count}} more.",
@@ -167,7 +170,7 @@ export const whyNotLines = {
   "not/machine_kubelet-hung": "The kubelet on {{host}} is frozen.",
 } as const
 
-/** What surrounds stories in the page. */
+/** The interface of the "Why?" pane. */
 export const whyMessages = {
   button: "Why?",
   ask: {

@@ -1,19 +1,22 @@
 /**
- * What an embedded cluster and the page around it say to each other. Every message carries `orrery: 1`, the version of this protocol; a
- * message of another version, or from another window or origin than the one that is expected, is passed over.
+ * The messages between an embedded cluster and its host page. Every message carries `orrery: 1`, the protocol version.
+ * Messages with another version, or from an unexpected window or origin, are ignored.
  *
- * This file is published as it is, as `embed.d.ts`: it holds types alone.
+ * This file is published unchanged as `embed.d.ts`, so it contains only types.
  */
 
-/** What the cluster tells the page around it. The element hands it on as an event of the same name, with these fields as its `detail`. */
+/**
+ * A message from the cluster to the host page. The element dispatches it as an event of the same name, with these
+ * fields as its `detail`.
+ */
 export type ClusterNews =
-  /** The cluster beats, and hears what it is told. */
+  /** The cluster is running and accepts commands. */
   | { readonly type: "ready"; readonly seed: number }
-  /** The reader guessed, in a lesson, what will happen. */
+  /** The reader answered a prediction question in a lesson. */
   | { readonly type: "predicted"; readonly lesson: string; readonly prediction: string; readonly guess: string }
-  /** A goal of a lesson or a scenario was asked about, or was reached or missed; `lesson` is the name of either. */
+  /** A goal was checked, reached or missed. `lesson` is the name of the lesson or scenario. */
   | { readonly type: "check"; readonly lesson: string; readonly goal: string; readonly passed: boolean }
-  /** The lesson or scenario is at its end, with all its goals reached. */
+  /** The lesson or scenario ended with all its goals reached. */
   | { readonly type: "passed"; readonly lesson: string }
   /** The lesson or scenario ended, passed or not. A lesson has one point for each task. */
   | {
@@ -23,19 +26,19 @@ export type ClusterNews =
       readonly points: number
       readonly pointsMax: number
     }
-  /** The simulation has stopped by a mistake of ours, or could not begin: the reader is offered to begin anew. */
+  /** The simulation stopped because of a bug in Orrery, or could not start. The reader is offered a restart. */
   | { readonly type: "failed"; readonly message: string }
-  /** The cluster would like to be so high, in pixels, to show all that it has at its present width. */
+  /** The height in pixels that the cluster needs to show all its content at the current width. */
   | { readonly type: "resize"; readonly height: number }
 
-/** What the page around it may tell the cluster. */
+/** A command from the host page to the cluster. */
 export type ClusterOrder =
   | { readonly type: "theme"; readonly theme: ClusterTheme }
-  /** Begins anew, as the element says. */
+  /** Restarts the cluster from the element's configuration. */
   | { readonly type: "reset" }
-  /** Shows another moment, in seconds of the cluster's time since its beginning, and stops there. */
+  /** Moves to a simulated time, in seconds since the cluster started, and pauses. */
   | { readonly type: "seek"; readonly seconds: number }
-  /** Applies a manifest as `kubectl apply -f -` does, and follows what comes of it. */
+  /** Applies a manifest like `kubectl apply -f -`, and follows its effects. */
   | { readonly type: "apply"; readonly manifest: string }
 
 export type ClusterTheme = "system" | "light" | "dark"
@@ -43,12 +46,12 @@ export type ClusterTheme = "system" | "light" | "dark"
 /** The values of the `view` attribute: the diagram view that the cluster opens with. */
 export type ClusterView = "cluster" | "application" | "pod" | "control-plane" | "sequence" | "network"
 
-/** How a message travels, with `window.postMessage`. */
+/** A message as it is sent with `window.postMessage`. */
 export type Enveloped<Message> = Message & { readonly orrery: 1 }
 
-/** `<orrery-cluster>`. What is asked of it before it is ready is done when it is. */
+/** The `<orrery-cluster>` element. Calls made before it is ready are queued. */
 export interface OrreryCluster extends HTMLElement {
-  /** Loads the cluster now, whatever `load` says. */
+  /** Loads the cluster now, regardless of the `load` attribute. */
   start(): void
   reset(): void
   seek(seconds: number): void

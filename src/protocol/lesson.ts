@@ -4,27 +4,33 @@ import type { FileProblem, Scenario } from "../cluster/scenario-file.ts"
 import type { Saved } from "./time.ts"
 import type { Block, Files, Lesson, Library, Problem } from "../lessons/contract.ts"
 
-/** What the page says of lessons before one is played: answered whether a world is open or not. */
+/** Requests about lessons and scenarios. They do not need an open world. */
 export type LessonOrder =
   /** Finds the lessons and drills among imported files; answered by {@link Listed}. */
   | { readonly type: "lesson/list"; readonly id: number; readonly files: Files }
-  /** A lesson's folder, to be read whole; answered by {@link LessonRead}. */
+  /** Parses a lesson's folder; answered by {@link LessonRead}. */
   | { readonly type: "lesson/read"; readonly id: number; readonly files: Files; readonly language: string }
-  /** The text of a scenario, to be read whole; answered by {@link ScenarioRead}. `files`: texts beside it by their names. */
+  /** Parses a scenario; answered by {@link ScenarioRead}. `files` has the files next to it, by name. */
   | { readonly type: "scenario/read"; readonly id: number; readonly text: string; readonly files: Files }
   /** Parses a debrief and lists the commands in a recording; answered by {@link Debriefed}. */
   | { readonly type: "scenario/debrief"; readonly id: number; readonly markdown: string; readonly saved: Saved }
-  /** What can go wrong in a cluster; answered by {@link FaultsListed}. */
+  /** Lists the faults that can be injected; answered by {@link FaultsListed}. */
   | { readonly type: "scenario/faults"; readonly id: number }
-  /** What has happened in a world, to be written as a scenario; `from`: since when, where something is played in it. Answered by {@link ScenarioWritten}. */
+  /**
+   * Exports a recording as a scenario; answered by {@link ScenarioWritten}. `from` is the start time, if a scenario is
+   * running in it.
+   */
   | { readonly type: "scenario/write"; readonly id: number; readonly saved: Saved; readonly from: Micros | undefined }
 
 export type LessonAnswer = Listed | LessonRead | ScenarioRead | ScenarioWritten | Debriefed | FaultsListed
 
-/** A kind of trouble, as somebody is told who wants to make it. */
+/** A kind of fault, as the page needs it to offer injecting one. */
 export interface FaultFacts {
   readonly kind: string
-  /** What its target names: machines of these roles, images, or Pods; "nothing" where it hits all that there is of its sort. */
+  /**
+   * The kind of target: machines with one of `roles`, images or Pods. "nothing" means that it applies everywhere and
+   * takes no target.
+   */
   readonly hits: "machines" | "images" | "pods" | "nothing"
   readonly roles: readonly string[]
   /** JSON Schema of each of its settings, by name. */
@@ -43,7 +49,7 @@ export interface Listed {
   readonly library: Library
 }
 
-/** What was played, to be played again; `cluster` with its seed. */
+/** A scenario run in a form that can be started again: its cluster, script and seed. */
 export interface Staged {
   readonly name: string
   readonly cluster: JsonObject
@@ -55,9 +61,9 @@ export interface ScenarioWritten {
   readonly type: "scenario/write"
   readonly id: number
   readonly text: string
-  /** So many things that were done have no words in a scenario. */
+  /** The number of actions that a scenario cannot express. */
   readonly left: number
-  /** The play that goes on there. */
+  /** The scenario that is running in the recording, if any. */
   readonly staged: Staged | undefined
 }
 
@@ -65,7 +71,7 @@ export interface ScenarioRead {
   readonly type: "scenario/read"
   readonly id: number
   readonly scenario: Scenario | undefined
-  /** All that is wrong, by line and field, where it can't be read. */
+  /** If it cannot be parsed, every problem with its line and field. */
   readonly problems: readonly FileProblem[]
 }
 
@@ -73,7 +79,7 @@ export interface LessonRead {
   readonly type: "lesson/read"
   readonly id: number
   readonly lesson: Lesson | undefined
-  /** All that is wrong, where it can't be read. */
+  /** If it cannot be parsed, every problem. */
   readonly problems: readonly Problem[]
 }
 

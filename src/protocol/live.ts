@@ -1,4 +1,4 @@
-/** Where the page of `orrery serve --ui` opens its WebSocket. Each message is an order or an answer, as JSON. */
+/** Where the page of `orrery serve --ui` opens its WebSocket. Each message is a request or a response, as JSON. */
 export const socketPath = "/live"
 
 /** The WebSocket close codes with which the server says why it closed the connection. */

@@ -16,11 +16,15 @@ export type { Look } from "./diagram.ts"
 export type { TerminalOutput } from "../shell/terminal.ts"
 
 /**
- * What the page and the engine say to each other. The page asks, the engine answers: one `frame` request per animation
- * frame and one answer in flight; everything else the page says is an order that shows its effect in a later frame.
+ * A request from the page to the engine. The page sends one `frame` request per animation frame, with at most one in
+ * flight.
+ * Other requests show their effect in a later frame.
  */
 export type Order =
-  /** Opens a new world. `start`: where it is run at once, if not to its first minute; `workers`: how many share it, where that is not left to the engine; no history shows it. */
+  /**
+   * Opens a new world. `start` is the time to fast-forward to, by default one minute. `workers` overrides the number of
+   * workers, which does not affect the history.
+   */
   | {
       readonly type: "boot"
       readonly seed: number
@@ -28,37 +32,46 @@ export type Order =
       readonly start?: Run
       readonly workers?: number
     }
-  /** Opens a world that was saved or sent, at the moment at which it was left: by running it again. What can't be read is refused, and the world that is open stays. */
+  /**
+   * Opens a saved or shared world by replaying it to the time it was saved. Unreadable data is refused, and the open
+   * world stays.
+   */
   | { readonly type: "open"; readonly from: Source }
   | { readonly type: "pace"; readonly playing: boolean; readonly speed: number }
   | { readonly type: "step" }
-  /** Shows another moment of this branch, or of another one, and stops there. Only the last of several that wait is obeyed. With `beyond` it may lie after the branch's end. */
+  /**
+   * Moves to another time on this or another branch, and pauses. Of several queued seeks only the last runs. `beyond`
+   * allows a time after the branch's end.
+   */
   | { readonly type: "seek"; readonly at: Micros; readonly branch?: number; readonly beyond?: true }
-  /** Begins a branch at this moment, in which what came after has not happened. A learner's change of the past does it too. */
+  /** Starts a branch at the current time, without the later inputs. An action in the past also does this. */
   | { readonly type: "fork"; readonly name?: string }
   | { readonly type: "branch/name"; readonly branch: number; readonly name: string }
-  /** Forgets a branch that is not the one that is shown. */
+  /** Deletes a branch other than the current one. */
   | { readonly type: "branch/delete"; readonly branch: number }
-  /** Asks for all that opening this world again takes; answered by {@link SavedAnswer}, also when another world has taken its place meanwhile. */
+  /**
+   * Requests the data needed to reopen this world. Answered by {@link SaveResponse}, even if the world has been
+   * replaced in the meantime.
+   */
   | { readonly type: "save"; readonly id: number }
   /** Asks for the result file of the exam. */
   | { readonly type: "result"; readonly id: number }
-  /** Asks for a link to this moment, with what the page shows of it. */
+  /** Requests a link to the current time, including the page's view settings. */
   | { readonly type: "share"; readonly view: JsonObject }
   | { readonly type: "why"; readonly id: number; readonly question: Question }
-  /** Puts the branch that is shown beside another one, at the present moment. */
+  /** Compares the current branch with another at the current time. */
   | { readonly type: "compare"; readonly id: number; readonly branch: number }
-  /** Runs at full speed until something interesting has happened, or through quiet time until something is about to. */
+  /** Runs at full speed until an interesting event, or until the end of an idle period. */
   | { readonly type: "skip"; readonly to: "interesting" | "busy" }
-  /** `follow`: what comes of it is shown hop by hop. */
+  /** With `follow`, the action's effects are shown hop by hop. */
   | { readonly type: "act"; readonly action: Action; readonly follow?: boolean }
-  /** Turns following on for what the learner did last, or off. */
+  /** Starts or stops following the effects of the learner's last action. */
   | { readonly type: "follow"; readonly on: boolean }
   | SurveyOrder
   | TerminalOrder
   | PlayOrder
   | LessonOrder
-  /** What the word before the cursor may become, in that shell: answered from what is there, no part of history. */
+  /** Completes the word before the cursor in a shell. It reads the current state and is not recorded. */
   | {
       readonly type: "complete"
       readonly id: number
@@ -67,24 +80,28 @@ export type Order =
       readonly line: string
       readonly cursor: number
     }
-  /** YAML of the editor, to be judged without touching the world. `files`: texts by the names under which a scenario may ask for them. */
+  /**
+   * Validates the editor's YAML without changing the world. `files` has the files that a scenario may refer to, by
+   * name.
+   */
   | {
       readonly type: "check"
       readonly id: number
       readonly text: string
       readonly files?: Readonly<Record<string, string>>
     }
-  /** A line of kubectl that only reads, answered from the store as it is: no part of history. */
+  /** Runs a read-only kubectl command directly against etcd's contents. It is not recorded. */
   | { readonly type: "peek"; readonly id: number; readonly line: string }
-  /** Asks for the recording of everything so far, with the hash of the history that it leads to. */
+  /** Requests the recording so far, with the hash of its history. */
   | { readonly type: "record" }
   | { readonly type: "frame"; readonly watch: readonly string[]; readonly diagram?: DiagramRequest | undefined }
 
-/** What is done at a terminal: inputs of the recording. `run` names a line in what comes back. */
+/** Terminal actions, which are recorded as inputs. `run` identifies a command line in the output. */
 export type TerminalOrder =
   /**
-   * A line, run on the laptop, or at the console of the machine that `host` names; in the shell of that name with its variables, folder and
-   * aliases, or in one of its own. `stdin`: all that it reads; without it what is typed.
+   * Runs a command line on the laptop, or on the console of `host`. `shell` names a shell that keeps its variables,
+   * directory and aliases;
+   * without it a fresh one is used. `stdin` is the complete standard input; without it the command reads what is typed.
    */
   | {
       readonly type: "run"
@@ -95,25 +112,28 @@ export type TerminalOrder =
       readonly host?: string
       readonly follow: boolean
     }
-  /** A text for the standard input of a line that runs, with the end of its line. */
+  /** Standard input for a running command, including the newline. */
   | { readonly type: "type"; readonly run: string; readonly text: string }
   /** Ctrl-C, and Ctrl-D. */
   | { readonly type: "interrupt" | "eof"; readonly run: string }
-  /** The editor that a line had opened was closed: its text, or null where nothing was saved. */
+  /** The editor that a command opened was closed. `text` is null if nothing was saved. */
   | { readonly type: "edited"; readonly run: string; readonly text: string | null }
-  /** The text of the URL that a line asked for, or null. */
+  /** The content of the URL that a command requested, or null. */
   | { readonly type: "downloaded"; readonly run: string; readonly text: string | null }
 
-/** What a learner does to the machinery. */
+/** A learner's action on machines, topology or traffic. */
 export type Action = MachineAction | TopologyAction | TrafficInput
 
-/** Which machines there are. A zone is there as long as a machine is in it; a new one is the first that is free, and has a node. */
+/**
+ * Adds or removes machines. A zone exists while it has a machine. A new zone takes the first free name and starts with
+ * one node.
+ */
 export type TopologyAction =
   | { readonly type: "topology/add-node" | "topology/remove-zone"; readonly zone: string }
   | { readonly type: "topology/add-zone" }
   | { readonly type: "topology/remove-node"; readonly node: string }
 
-/** Words as in `sim/`: crash and restart are for hosts, kill, stop and start for processes. */
+/** Uses the terms of `sim/`: hosts crash and restart; processes are killed, stopped and started. */
 export type MachineAction =
   | {
       readonly type: "host/crash" | "host/hang" | "host/resume" | "host/restart" | "host/reimage"
@@ -126,14 +146,14 @@ export type MachineAction =
     }
   | { readonly type: "link/partition" | "link/heal"; readonly host: string }
 
-/** What the engine tells once, when the world has booted: facts that the page would otherwise have to know. */
+/** Sent once after the world has booted, with facts that the page would otherwise have to hard-code. */
 export interface Booted {
   readonly type: "booted"
   readonly seed: number
   readonly epochMicros: number
   /** The engine's build. */
   readonly engine: string
-  /** Where a world that was saved or sent was left: it is run up to there, and then `opened` follows. */
+  /** For a saved or shared world, the time it was saved. It is replayed until then, and `opened` follows. */
   readonly until?: Micros
   readonly kinds: readonly KindFacts[]
 }
@@ -145,33 +165,33 @@ export interface KindFacts {
   readonly plural: string
   readonly namespaced: boolean
   readonly shortNames: readonly string[]
-  /** Whether `kubectl scale` and `kubectl rollout restart` know it. */
+  /** Whether `kubectl scale` and `kubectl rollout restart` support the kind. */
   readonly scalable: boolean
   readonly restartable: boolean
-  /** Whether anything in the cluster acts on it yet. */
+  /** Whether any simulated component acts on the kind. */
   readonly simulated: boolean
-  /** The key of one sentence in the page's catalogue: what is this? */
+  /** The message key of a one-sentence description of the kind. */
   readonly what: string
 }
 
-/** One answer: what changed since the last one. What would be too much for a frame comes with the next. */
+/** The changes since the previous frame. Whatever exceeds a frame's limits is sent in the next one. */
 export interface Frame {
   readonly type: "frame"
   readonly now: Micros
   readonly playing: boolean
-  /** The engine runs ahead to where a skip leads. */
+  /** Whether the engine is fast-forwarding. */
   readonly skipping: boolean
-  /** Model seconds per wall second that were really reached lately. */
+  /** The speed recently achieved, in simulated seconds per wall second. */
   readonly reached: number
   readonly eventsHandled: number
-  /** Those that changed; all of them in a world's first frames. */
+  /** The items that changed. A world's first frames carry all of them. */
   readonly hosts: readonly HostView[]
   readonly nodes: readonly NodeView[]
   readonly pods: readonly PodView[]
   readonly resources: readonly ResourceView[]
   /**
-   * What is watched by name, when it changed: objects ("nodes/node-1", "leases/kube-node-lease/node-1", "pods/ns/name"), and what
-   * a container wrote ("logs/ns/pod/container"), as `{ lines }`.
+   * Watched items that changed: objects ("nodes/node-1", "leases/kube-node-lease/node-1", "pods/ns/name"),
+   * and container logs ("logs/ns/pod/container") as `{ lines }`.
    */
   readonly objects: readonly ObjectView[]
   /** The parts of the requested diagram that changed. */
@@ -181,22 +201,25 @@ export interface Frame {
   readonly files?: readonly FileChange[]
   readonly hops: readonly Hop[]
   readonly lines: readonly Line[]
-  /** What changed of the traffic that users send. */
+  /** Changes in the simulated user traffic. */
   readonly traffic: TrafficView | undefined
-  /** The play that goes on, when it changed; null where there is none any more. */
+  /** The scenario run, if it changed; null if there no longer is one. */
   readonly play: PlayView | null | undefined
   /** Set in every frame of an exam. */
   readonly exam?: ExamView
-  /** Keys of what is gone: "nodes/node-1", "pods/default/web-5d7f-x2k", and "hosts/node-1" for a machine. */
+  /** Keys of deleted items: "nodes/node-1", "pods/default/web-5d7f-x2k", or "hosts/node-1" for a machine. */
   readonly gone: readonly string[]
-  /** The branch that is shown, and how far it has got: where `now` is before that, this is history. */
+  /** The current branch and how far it has run. If `now` is before `end`, the page shows the past. */
   readonly branch: number
   readonly end: Micros
-  /** Lines and marks told so far are another branch's: forget them before taking these. */
+  /** The lines and marks sent so far belong to another branch: clear them before adding these. */
   readonly retold: boolean
-  /** When it changed, a few times a second at most. */
+  /** Set when the timeline changed, at most a few times a second. */
   readonly timeline: TimelineView | undefined
-  /** Whether time goes by the hops of what the learner did last; the model seconds per wall second of that just now; and when its next event happens: no clock may be ahead of it. */
+  /**
+   * Slow motion that follows the last action hop by hop. `factor` is its speed in simulated seconds per wall second.
+   * `until` is the time of its next event, which the page's clock must not pass.
+   */
   readonly following: { readonly on: boolean; readonly factor: number; readonly until: Micros }
 }
 
@@ -211,7 +234,7 @@ export interface OtherBranchView extends Pick<Frame, "branch" | "now" | "hosts" 
   readonly diagram: DiagramData
 }
 
-/** A machine, as its owner sees it; not what the cluster believes. */
+/** A machine's real state, which may differ from what the cluster reports. */
 export interface HostView {
   readonly name: string
   readonly role:
@@ -236,7 +259,7 @@ export interface HostView {
   /** It was re-imaged, and kubeadm join has not configured its kubelet yet. */
   readonly joining?: true
   readonly processes: readonly ProcessView[]
-  /** Only of the cloud's host. */
+  /** Set only on the cloud provider's host. */
   readonly loadBalancers?: readonly LoadBalancerView[]
   readonly volumes?: readonly CloudVolumeView[]
 }
@@ -264,9 +287,9 @@ export interface LoadBalancerView {
 export interface ProcessView {
   readonly name: string
   readonly condition: "starting" | "running" | "hung" | "ended" | "stopped"
-  /** Whether it leads: by its component's Lease, or as a member of the store; left out where it elects nobody. */
+  /** Whether it is the leader, by its component's Lease or as an etcd member. Absent without leader election. */
   readonly leads?: boolean
-  /** It is a member of the store and knows of nobody who leads: it takes no writes. */
+  /** An etcd member that knows no leader, and so accepts no writes. */
   readonly leaderless?: true
   /** From its log: why it has exited, or why it cannot use the API server or etcd. */
   readonly error?: string
@@ -274,13 +297,13 @@ export interface ProcessView {
   readonly missingManifest?: string
   /** An API server: the address of the etcd member that it is connected to. */
   readonly etcdAddress?: string
-  /** The Lease by which it elects, as it is watched ("leases/kube-system/kube-scheduler"); left out where there is none. */
+  /** The watch key of its leader election Lease ("leases/kube-system/kube-scheduler"), if it has one. */
   readonly lease?: string
-  /** It is the process of a container: its kubelet starts it again, and nobody can keep it stopped here. */
+  /** It runs in a container. The kubelet restarts it, so it cannot be kept stopped from the page. */
   readonly contained?: true
 }
 
-/** A Node object and its Lease, as the cluster believes it to be. */
+/** A Node and its Lease, as the API reports them. */
 export interface NodeView {
   readonly name: string
   /** The host that runs its kubelet. */
@@ -291,7 +314,10 @@ export interface NodeView {
   /** The kubelet's version, if its minor release is older than the simulated one. */
   readonly olderKubelet?: string
   readonly taints: readonly { readonly key: string; readonly effect: string }[]
-  /** When its kubelet was last heard of, by its Lease or by a status, and how long that is good for; when the Lease was renewed. Model time. */
+  /**
+   * The kubelet's last heartbeat (Lease renewal or status update), its last Lease renewal and the grace period, in
+   * simulated time.
+   */
   readonly heardAt: Micros | undefined
   readonly renewedAt: Micros | undefined
   readonly graceMicros: Micros
@@ -304,28 +330,28 @@ export interface PodView {
   readonly uid: string
   readonly namespace: string
   readonly name: string
-  /** "" while it has none. */
+  /** "" while the Pod is unscheduled. */
   readonly node: string
   readonly look: Look
-  /** The word under STATUS that `kubectl get pods` prints, and those under READY and RESTARTS. */
+  /** The STATUS, READY and RESTARTS columns of `kubectl get pods`. */
   readonly status: string
   readonly ready: string
   readonly restarts: number
   readonly ip: string
   readonly createdAt: Micros
-  /** The uid of its controller, or "": a mirror Pod is kept by its Node, which controls nothing. */
+  /** The UID of its controller, or "". The Node that owns a mirror Pod does not count. */
   readonly owner: string
   readonly mirror: boolean
-  /** Whether one of its images only stands in for what it is called. */
+  /** Whether one of its images is not simulated, so that a placeholder runs instead. */
   readonly standIn: boolean
-  /** Of its first container. */
+  /** The image of its first container. */
   readonly image: string
   readonly labels: Readonly<Record<string, string>>
 }
 
-/** An object of any other kind but Node, Lease and Event, which have views of their own or lines. */
+/** An object of any other kind. Nodes, Leases and Events are reported through their own views or as event lines. */
 export interface ResourceView {
-  /** "deployments/default/web": plural, namespace where there is one, name. */
+  /** "deployments/default/web": the plural, the namespace if any, and the name. */
   readonly key: string
   readonly kind: string
   readonly apiVersion: string
@@ -335,19 +361,19 @@ export interface ResourceView {
   /** The uid of its controller, or "". */
   readonly owner: string
   readonly look: Look | "none"
-  /** What `kubectl get` says of it first: "3/3 ready", "10.96.12.7:80/TCP". */
+  /** The main columns of `kubectl get`: "3/3 ready", "10.96.12.7:80/TCP". */
   readonly summary: string
   readonly createdAt: Micros
   readonly deleting: boolean
-  /** Whether anything in the cluster acts on its kind yet. */
+  /** Whether any simulated component acts on its kind. */
   readonly simulated: boolean
-  /** How many Pods it asks for, where that can be scaled. */
+  /** The desired replicas, if the kind is scalable. */
   readonly replicas?: number
-  /** Which version of its template a Deployment or DaemonSet is at, by its annotation. */
+  /** The template revision of a Deployment or DaemonSet, from its annotation. */
   readonly revision?: number
-  /** Where a Service leads, by its EndpointSlices. */
+  /** A Service's endpoints, from its EndpointSlices. */
   readonly endpoints?: readonly EndpointView[]
-  /** Addresses where a Service leads to that are no Pod's: the API servers behind "kubernetes". */
+  /** A Service's endpoint addresses that are not Pods, such as the API servers behind "kubernetes". */
   readonly podless?: readonly string[]
 }
 
@@ -368,37 +394,40 @@ export interface ConditionView {
 
 export interface ObjectView {
   readonly key: string
-  /** Undefined where there is no such object (any more). */
+  /** Undefined if the object does not exist. */
   readonly object: JsonObject | undefined
 }
 
-/** A message between two hosts: drawn as a packet whose place is a function of model time. */
+/** A message between two hosts, drawn as a packet whose position depends on simulated time. */
 export interface Hop {
   readonly id: number
   readonly from: string
   readonly to: string
-  /** The processes at both ends; empty where the message goes to whatever listens there. */
+  /** The sending and receiving processes. Empty if the message is not addressed to a specific process. */
   readonly fromProcess: string
   readonly toProcess: string
   readonly sentAt: Micros
   readonly arrivesAt: Micros
-  /** What it carries: "request", "response", "watch", "ping", "connection", "datagram"; and of users: "visit", "answer", "failure". */
+  /**
+   * "request", "response", "watch", "ping", "connection" or "datagram". For user traffic: "visit", "answer" or
+   * "failure".
+   */
   readonly kind: string
-  /** In words of the API where it has some: "PUT leases/node-1", "200". */
+  /** The message in API terms, if it has any: "PUT leases/node-1", "200". */
   readonly label: string
   readonly followed: boolean
   readonly lost: boolean
-  /** A Lease that is renewed, or the answer to that. */
+  /** A Lease renewal or its response. */
   readonly heartbeat?: true
 }
 
-/** Something worth telling, numbered and dated. */
+/** A line of the event log, with an ID and a time. */
 export interface Line extends Said {
   readonly id: number
   readonly at: Micros
-  /** The event whose handling brought it about: "why?" begins there. 0 where nothing did. */
+  /** The event whose handling caused this line, where "why?" starts; 0 if there is none. */
   readonly event: number
-  /** Of the store, where it tells of a write. */
+  /** The etcd revision, if the line reports a write. */
   readonly revision?: number
 }
 
@@ -407,18 +436,18 @@ export interface Output {
   readonly outputs: readonly TerminalOutput[]
 }
 
-/** What a text would meet if it were applied. */
+/** The result of validating a manifest. */
 export interface Checked {
   readonly type: "checked"
   readonly id: number
-  /** Where the text is no YAML, from line and column 1; then there are no documents. */
+  /** A YAML syntax error, with 1-based line and column. Documents from that point on are not checked. */
   readonly syntax?: { readonly line: number; readonly column: number; readonly message: string }
   readonly documents: readonly CheckedDocument[]
 }
 
 export interface CheckedDocument {
   readonly index: number
-  /** The line on which it begins, from 1. */
+  /** The 1-based line on which the document starts. */
   readonly line: number
   readonly kind: string
   readonly name: string
@@ -428,10 +457,10 @@ export interface CheckedDocument {
 export interface CheckedProblem {
   /** "spec.template.spec.containers[0].image"; "" for the whole document. */
   readonly path: string
-  /** Where in the text it is, where no path can say it. */
+  /** The position in the text, for problems without a field path. */
   readonly at?: { readonly line: number; readonly column: number }
   readonly message: string
-  /** `info` is about what is not simulated. */
+  /** `info` marks features that are not simulated. */
   readonly severity: "error" | "warning" | "info"
 }
 
@@ -442,7 +471,7 @@ export interface Peeked {
   readonly exit: number
 }
 
-/** What stands from `from` to the cursor may become one of these. */
+/** Candidates to replace the text between `from` and the cursor. */
 export interface Completed {
   readonly type: "completed"
   readonly id: number
@@ -452,22 +481,22 @@ export interface Completed {
 
 export interface Candidate {
   readonly text: string
-  /** What it is, in a few words. */
+  /** A short description. */
   readonly what?: string
 }
 
-/** The world has stopped: a failed assertion of ours. The recording leads back to it. */
+/** The simulation stopped on a failed internal assertion. The recording reproduces it. */
 export interface Failed {
   readonly type: "failed"
   readonly message: string
   readonly seed: number
   readonly eventsHandled: number
   readonly recording: JsonObject
-  /** The moment that the recording leads to. */
+  /** The simulated time of the failure. */
   readonly now: Micros
 }
 
-/** What a file or link can hold: enough to derive the whole history again, and its hash to compare. */
+/** A recording for a file or link: enough to replay the whole history, with a hash to verify it. */
 export interface Recorded {
   readonly type: "recorded"
   readonly recording: JsonObject
@@ -475,7 +504,7 @@ export interface Recorded {
   readonly hash: string
 }
 
-/** The engine stood still, and another one has taken its place: it has no world, and knows nothing of what was asked before. */
+/** The engine hung and was replaced. The new one has no world and has lost all pending requests. */
 export interface Replaced {
   readonly type: "replaced"
 }
@@ -508,10 +537,10 @@ export type Answer =
   | Evaluated
   | LessonAnswer
 
-/** The page's side of the engine. */
+/** The page's interface to the engine. */
 export interface EngineHandle {
   order(order: Exclude<Order, { type: "frame" }>): void
-  /** Asks for the next frame; at most one is in flight, and a call while one is does nothing. */
+  /** Requests the next frame. Does nothing while a request is in flight. */
   ask(watch: readonly string[], diagram?: DiagramRequest): void
   listen(listener: (answer: Answer) => void): () => void
   close(): void

@@ -2,10 +2,10 @@ import type { Reason } from "../base/reason.ts"
 import type { TopologyReason } from "../cluster/topology-inputs.ts"
 import type { TrafficReason } from "../traffic/flows.ts"
 
-/** What whoever was refused something can do about it; the page has the words. */
+/** What the user can do after a refusal. The page's message catalogue has the text. */
 export type NextStep = "stopped" | "opening" | "full" | "branches" | "shown" | "room" | "gone"
 
-/** Of what somebody else has written, the problem is told as it was found. */
+/** Why a request was refused. "problem" carries the error found in external data, unchanged. */
 export type RefusalReason =
   | TrafficReason
   | TopologyReason
@@ -24,19 +24,19 @@ export type RefusalReason =
     >
   | Reason<"users/none" | "host/none" | "process/none" | "console/none" | "line/long" | "text/long" | "problem">
 
-/** An order was not understood or not possible; nothing was lost. */
+/** A request was invalid or impossible. Nothing was lost. */
 export interface Refused {
   readonly type: "refused"
   readonly why: RefusalReason
-  /** The question that is not answered, by its number. */
+  /** The ID of the refused request. */
   readonly id?: number
-  /** The line that was not run. */
+  /** The ID of the command line that was not run. */
   readonly run?: string
   readonly next?: NextStep
-  /** Another world was to be opened: the one that was open stays. */
+  /** Opening another world failed, and the current one stays open. */
   readonly unopened?: true
-  /** It was a comparison: the page asks again by itself where branches or worlds have changed, and nobody has to be told. */
+  /** A comparison was refused. The page retries when branches or worlds change, so the user is not notified. */
   readonly compared?: true
-  /** A link was asked for: whoever waits for one is told why there is none. */
+  /** A link was refused, so the UI that waits for it should show the reason. */
   readonly shared?: true
 }

@@ -7,11 +7,14 @@ export type { PlayInput } from "../scenarios/inputs.ts"
 export type { TaskListView, TaskReview, TaskView } from "../scenarios/task-view.ts"
 export type { PlayView } from "../scenarios/view.ts"
 
-/** What the page says of plays: scenarios and lessons. */
+/** Requests about running scenarios and lessons. */
 export type PlayOrder =
-  /** Tells who directs plays something: an input of the recording. */
+  /** Sends an input to the scenario runner. It is recorded. */
   | { readonly type: "play"; readonly input: PlayInput }
-  /** Runs until an expression holds, for so long at most, and stops there; at full speed, or `speed` times as fast as the clock; answered by {@link Reached}. Part of no history. */
+  /**
+   * Runs until an expression is true, for `within` at most, then pauses. Runs at `speed`, or else at full speed.
+   * Answered by {@link Reached}, and not recorded.
+   */
   | {
       readonly type: "until"
       readonly id: number
@@ -19,10 +22,10 @@ export type PlayOrder =
       readonly within: Micros
       readonly speed?: number
     }
-  /** Asks for the values of expressions at the present moment; answered by {@link Evaluated}. Part of no history. */
+  /** Evaluates expressions at the current time. Answered by {@link Evaluated}, and not recorded. */
   | { readonly type: "evaluate"; readonly id: number; readonly expressions: readonly string[] }
 
-/** An `until` is over: its expression holds, or its time was up, or somebody stopped the clock, or it is none. */
+/** An `until` request ended: its expression became true or was invalid, it timed out, or the user paused. */
 export interface Reached {
   readonly type: "reached"
   readonly id: number
@@ -33,6 +36,6 @@ export interface Reached {
 export interface Evaluated {
   readonly type: "evaluated"
   readonly id: number
-  /** In the order in which they were asked. */
+  /** In the order of the request's expressions. */
   readonly values: readonly Asked[]
 }

@@ -5,30 +5,31 @@ import type { Part } from "../resilience/failure-impact/parts.ts"
 export { abilities } from "../resilience/failure-impact/contract.ts"
 export type { Finding, Findings }
 
-/** What works while a part is away; without a part, as the cluster stands. */
+/** Which capabilities work while a component is down or, without a component, in the cluster's current state. */
 export interface Survey {
   readonly part: Pick<Part, "name" | "host" | "how" | "micros"> | undefined
   readonly findings: Findings
 }
 
 /**
- * Asks what works, of which the world notices nothing: "now"; "first" and "next" with the first and the next part away, each as of the moment at which
- * "first" was asked; "none" asks no further. `address`: of a Service that has Pods.
+ * Measures failure impact without affecting the world. "now" measures the current state. "first" and "next" take down
+ * one component at a time,
+ * each starting from the time of "first". "none" ends the series. `address` is that of a Service with Pods.
  */
 export interface SurveyOrder {
   readonly type: "survey"
   readonly id: number
   readonly of: "now" | "first" | "next" | "none"
   readonly address?: string
-  /** With "first": that part alone, by its name. */
+  /** With "first": the name of the only component to take down. */
   readonly part?: string
 }
 
-/** Without a survey where there is no further part, or nobody waited. */
+/** The result is undefined if no component is left, or if the request was abandoned. */
 export interface SurveyAnswer {
   readonly type: "surveyed"
   readonly id: number
-  /** The moment of which it is told. */
+  /** The simulated time that the measurement started from. */
   readonly at: Micros
   readonly survey: Survey | undefined
 }

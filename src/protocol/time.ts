@@ -12,20 +12,20 @@ export type { SavedBranch } from "../sim/recording.ts"
 /** A session in its stored form, the only one that the page sees. */
 export type Saved = Session<string>
 
-/** A way at full speed. */
+/** A run at full speed. */
 export interface Run {
   readonly until: Micros
-  /** Whether time goes on at the learner's speed when it is there. */
+  /** Whether to keep playing at the learner's speed after arriving. */
   readonly resume: boolean
 }
 
-/** What the timeline draws. */
+/** The data that the timeline draws. */
 export interface TimelineView {
   readonly branches: readonly BranchView[]
-  /** How much happened along the branch that is shown: writes to the store in each stretch of `widthMicros`, Leases aside. */
+  /** The number of etcd writes on the current branch, excluding Leases, in buckets of `widthMicros`. */
   readonly activity: { readonly widthMicros: number; readonly counts: readonly number[] }
   readonly ready: Curve
-  /** Before this moment lines were let go, so many, and a moment takes longer to reach. */
+  /** How many event lines were dropped, and up to what time. Seeking before that time takes longer. */
   readonly forgotten: { readonly until: Micros; readonly lines: number } | undefined
 }
 
@@ -38,7 +38,7 @@ export interface BranchView {
   readonly inputs: number
 }
 
-/** A number that changes at moments: from `at[i]` on it is `values[i]`. */
+/** A step function: from `at[i]` on, the value is `values[i]`. */
 export interface Curve {
   readonly at: readonly Micros[]
   readonly values: readonly number[]
@@ -50,43 +50,43 @@ export interface SavedAnswer {
   readonly saved: Saved
 }
 
-/** Where a world comes from that is opened again. All of it is foreign: it is read field by field. */
+/** The source of a world to reopen. It is untrusted, and validated field by field. */
 export type Source =
-  /** What a browser kept of {@link SavedAnswer}. */
+  /** A {@link SaveResponse} that the browser stored. */
   | { readonly type: "saved"; readonly saved: unknown }
   /** A link, or the fragment of one. */
   | { readonly type: "link"; readonly link: string }
   /** The text of a file. */
   | { readonly type: "file"; readonly text: string }
 
-/** The fragment of a link to the moment that is shown; or why there can't be one, in words. */
+/** The URL fragment of a link to the current time, or a message that explains why none can be created. */
 export interface Shared {
   readonly type: "shared"
   readonly link?: string
   readonly refused?: string
 }
 
-/** A world that was saved is where it was left. */
+/** A saved world has been replayed to the time it was saved. */
 export interface Opened {
   readonly type: "opened"
-  /** The engine by which it was saved. */
+  /** The engine build that saved it. */
   readonly engine: string
-  /** Whether its history is the one that was saved; undefined where no hash was. */
+  /** Whether the history matches the saved hash; undefined if none was saved. */
   readonly same: boolean | undefined
   /** What turned out differently. Absent if the history is identical or no outcomes were saved. */
   readonly differences?: readonly OutcomeDifference[]
-  /** What its sender looked at, as a link holds it: as foreign as all of it. */
+  /** The sender's view settings from a link. Untrusted, like the rest of it. */
   readonly view: JsonObject
 }
 
-/** An answer to `why`; without a story where nothing is known of what was asked. */
+/** The response to `why`. The explanation is undefined if nothing is known about the subject. */
 export interface Explained {
   readonly type: "explained"
   readonly id: number
   readonly story: Story | undefined
 }
 
-/** Two branches at the same model time: first the one that is shown. */
+/** Two branches at the same simulated time. The current branch is first. */
 export interface Compared {
   readonly type: "compared"
   readonly id: number
@@ -94,20 +94,22 @@ export interface Compared {
   readonly at: Micros
   readonly forkedAt: Micros
   readonly differences: readonly Difference[]
-  /** So many more objects differ. */
+  /** The number of further objects that differ. */
   readonly more: number
-  /** Ready Pods outside kube-system over time, each as far as its branch has been seen: up to `ends`, which may lie after `at`. */
+  /** Ready Pods outside kube-system over time. Each curve extends to its entry in `ends`, which may be after `at`. */
   readonly ready: readonly [Curve, Curve]
   readonly ends: readonly [Micros, Micros]
-  /** What became of the traffic that users send, on both. */
+  /** The user traffic on both branches. */
   readonly traffic: readonly [readonly FlowCourse[], readonly FlowCourse[]]
 }
 
-/** An object that is not the same in two branches. Objects that are made anew (a Pod's name is drawn) stand in one only. */
+/**
+ * An object that differs between two branches. Recreated objects with random names, such as Pods, appear in only one.
+ */
 export interface Difference {
   readonly key: string
   readonly kind: string
-  /** In which branch alone it is; undefined where it is in both. */
+  /** The only branch that has the object; undefined if both do. */
   readonly only?: "first" | "second"
   readonly fields: readonly { readonly path: string; readonly first?: string; readonly second?: string }[]
 }

@@ -5,55 +5,55 @@ import type { FlowSpec } from "../traffic/flows.ts"
 export { percentile } from "../traffic/buckets.ts"
 export type { FlowSpec, TrafficInput } from "../traffic/flows.ts"
 
-/** What changed of the traffic that users send. */
+/** Changes in the simulated user traffic. */
 export interface TrafficView {
-  /** All flows that there are; what is not among them is gone. */
+  /** The IDs of all flows. Any other flow has been removed. */
   readonly ids: readonly string[]
-  /** Those that changed. */
+  /** The flows that changed. */
   readonly flows: readonly FlowView[]
 }
 
 export interface FlowView extends FlowSpec {
   readonly startedAt: Micros
   readonly stopped: boolean
-  /** In all: what was sent is what was answered, what failed, and what is open. */
+  /** Totals: `sent` is the sum of `answered`, `failed` and `open`. */
   readonly sent: number
   readonly answered: number
   readonly failed: number
   readonly open: number
   /** Requests that were not sent, because too many were open. */
   readonly unsent: number
-  /** What was told of it before is to be forgotten. */
+  /** Whether this replaces everything sent earlier about the flow. */
   readonly whole: boolean
-  /** Those that were not told before, oldest first. */
+  /** The spans not sent before, oldest first. */
   readonly spans: readonly SpanView[]
-  /** The last requests whose way was followed, and the last one of each kind that failed. */
+  /** The most recent traced requests, and the last failed request of each kind. */
   readonly paths: readonly PathView[]
 }
 
-/** What was sent, answered and given up in a span of time. */
+/** The requests that were sent, answered and failed in a span of time. */
 export interface SpanView {
   readonly at: Micros
   readonly span: Micros
   readonly sent: number
-  /** Answers by class of their status, and failures by kind. */
+  /** Responses by status class, and failures by kind. */
   readonly ok: Readonly<Record<string, number>>
   readonly errors: Readonly<Record<string, number>>
-  /** How many answers came within what time: by slots that {@link percentile} reads. */
+  /** A histogram of response latency, in the buckets that {@link percentile} reads. */
   readonly latency: Readonly<Record<number, number>>
-  /** Answers and failures by address and port of the endpoint. */
+  /** Responses and failures by endpoint address and port. */
   readonly endpoints: Readonly<Record<string, number>>
   readonly failing: Readonly<Record<string, number>>
 }
 
-/** The way of one request. */
+/** The network path of one request. */
 export interface PathView {
   readonly number: number
   readonly at: Micros
   readonly micros: Micros
   /** An HTTP status, or the kind of failure. */
   readonly outcome: string
-  /** "10.244.1.2:80"; "" where it is not known. */
+  /** "10.244.1.2:80", or "" if unknown. */
   readonly endpoint: string
   readonly reused: boolean
   readonly name?: {
@@ -65,7 +65,9 @@ export interface PathView {
   }
   /** Set if it timed out because a NetworkPolicy dropped it. */
   readonly drop?: PolicyDrop
-  /** The machines that it passed: whom it was for when it left them, and the chains of rules that said so. */
+  /**
+   * The machines that it passed through, each with the destination on leaving and the netfilter chains that chose it.
+   */
   readonly steps: readonly {
     readonly host: string
     readonly at: Micros
@@ -76,17 +78,17 @@ export interface PathView {
   }[]
 }
 
-/** A flow on one branch, a second at a time. */
+/** A traffic flow on one branch, as a time series with one point per second. */
 export interface FlowCourse {
   readonly id: string
   readonly target: string
   readonly sent: number
   readonly answered: number
   readonly failed: number
-  /** Of those that failed: whose name had no address. */
+  /** The failed requests whose DNS lookup failed. */
   readonly unnamed: number
   readonly at: readonly Micros[]
-  /** A second. */
+  /** Requests per second. */
   readonly ok: readonly number[]
   readonly failures: readonly number[]
 }

@@ -7,26 +7,26 @@ import type { Reason } from "./contract.ts"
 import type { Change } from "./ledger.ts"
 
 /**
- * What a story asks of whoever knows the past: so the same story is told by a page whose world lies in two workers, by a test and by
- * a command.
+ * A request for history data that an explanation yields. This lets the page (whose world may span two workers),
+ * tests and the CLI share the same logic.
  */
 export type Ask =
-  /** The way back from an event that was handled at that time, over all hosts. */
+  /** The causes of an event handled at `at`, across all hosts. */
   | { readonly type: "trace"; readonly event: EventId; readonly at: Micros }
-  /** What the requests that came with these events have written. */
+  /** The changes written by the API requests that these events delivered. */
   | { readonly type: "wrote"; readonly events: readonly EventId[] }
-  /** What a revision of the store has changed; undefined where that is not known. */
+  /** The change made at an etcd revision; undefined if unknown. */
   | { readonly type: "revision"; readonly revision: number }
   /** The changes of an object, oldest first. */
   | { readonly type: "changes"; readonly key: string }
-  /** What the outside has done, oldest first. */
+  /** The external inputs, oldest first. */
   | { readonly type: "inputs" }
-  /** What is played, as far as who asks may know. */
+  /** The scenario run, without what is hidden from the user. */
   | { readonly type: "play" }
-  /** What keeps an object from being as it is wanted, at the moment that is asked about. */
+  /** What currently keeps an object from its desired state. */
   | { readonly type: "waits"; readonly key: string }
 
-/** A story on its way: it yields what it asks and is given the answer. */
+/** A computation that yields history requests and receives their results. */
 export type Telling<T> = Generator<Ask, T, unknown>
 
 export function* askTrace(event: EventId, at: Micros): Telling<Trace> {
@@ -37,7 +37,9 @@ export function* askWrote(events: readonly EventId[]): Telling<readonly Change[]
   return events.length === 0 ? [] : ((yield { type: "wrote", events }) as readonly Change[])
 }
 
-/** The change of that revision, which came about by `event`: only from there on back anything may be known of it. */
+/**
+ * The change at a revision. It traces `event` first, because that replays the part of history that contains the change.
+ */
 export function* askRevision(revision: number, event: EventId, at: Micros): Telling<Change | undefined> {
   yield* askTrace(event, at)
   return (yield { type: "revision", revision }) as Change | undefined

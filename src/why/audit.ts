@@ -5,11 +5,11 @@ import type { Kernel } from "../sim/kernel.ts"
 
 export interface AuditedRequest {
   readonly entry: AuditEntry
-  /** The policy that its API server has now. */
+  /** The current audit policy of its API server. */
   readonly policy: Policy
 }
 
-/** The requests that the running API servers remember and that pass a test, oldest first. */
+/** The requests in the running API servers' audit logs that match a predicate, oldest first. */
 export function auditedRequests(kernel: Kernel, test: (entry: AuditEntry) => boolean): readonly AuditedRequest[] {
   return kernel.hosts
     .flatMap(({ actors }) => {

@@ -16,27 +16,27 @@ import {
   sentenceOfPlay,
 } from "./sentences.ts"
 
-/** What a story has to know of the world that it is about. */
+/** The facts about the world that an explanation needs. */
 export interface Scene {
   readonly nameOf: (host: HostId) => string
   readonly epochMicros: number
 }
 
-/** The most sentences of a chain, and the most parts of a long way that are asked for between two of them. */
+/** The most sentences in a chain, and the most trace segments requested between two sentences. */
 const sentencesMax = 24
 const partsMax = 20
 
-/** Where a chain has got to: the event from which it goes on back, and what the last sentence was about. */
+/** The current position in a chain: the event to trace back from, and the subject of the last sentence. */
 interface Place {
   readonly event: EventId
   readonly at: Micros
   readonly change: Change | undefined
-  /** The decision that was told last, where no change was told since. */
+  /** The last reported decision, unless a change has been reported since. */
   readonly decision: Evidence | undefined
 }
 
 type Found =
-  /** `passed`: what came between and was told already, because it comes round. */
+  /** `passed` lists the intervening changes that were skipped as repeats of ones already reported. */
   | { readonly type: "change"; readonly change: Change; readonly passed?: readonly Change[] }
   | { readonly type: "decision"; readonly step: Step; readonly evidence: Evidence }
   | { readonly type: "input"; readonly step: Step }
@@ -46,11 +46,14 @@ type Found =
   | { readonly type: "nothing" }
 
 /**
- * Tells backwards what led to a change: the change, the decision behind it, the change that this decision answered to, and so on, to
- * an input of the outside, or to what a play did. Messages between are passed over, and so is whatever else their senders did at the same moment: a decision
- * counts that reads the object or its owner, a change that the decision had read, or whose owner it had read.
+ * Traces a change backwards: the change, the decision behind it, the change that prompted that decision, and so on,
+ * until an external input
+ * or a scenario step. Messages in between are skipped, as is unrelated work of their senders. A decision is relevant if
+ * it read the object
+ * or its owner. A change is relevant if the decision read that object or its owner.
  *
- * What a decision answered to is the newest of two: what woke whoever made it, and the last turn of events among what it had read.
+ * A decision's cause is the later of two: the event that woke its component, and the last significant change among the
+ * objects that it read.
  */
 export function* chainOf(
   asks: string,
@@ -69,8 +72,8 @@ export function* chainOf(
 }
 
 /**
- * What led to an event: the nearest thing on its way that is worth telling, and all that led to that. The store takes several writes at one
- * event, each with a way of its own: `revision` says which of them is meant.
+ * Traces an event backwards, starting at its nearest notable cause. etcd can commit several writes in one event,
+ * each with its own causes; `revision` selects one.
  */
 export function* chainOfEvent(
   event: EventId,
@@ -89,7 +92,7 @@ export function* chainOfEvent(
     scene,
     () => false,
   )
-  // That nothing is known is no story.
+  // A chain that only reports missing history is not an explanation.
   return sentences.every(({ say }) => say === "why/lost") ? undefined : { asks: "why>event", sentences }
 }
 
@@ -154,8 +157,8 @@ function beginning({ at, host, process }: Step, { nameOf }: Scene): Sentence {
 }
 
 /**
- * The next thing on the way back that belongs to what was told last. A way passes by what whoever sends had in mind: so where the object
- * itself, or what a decision had read, changed later than whatever the way leads to, that change is the one.
+ * Finds the next cause of the last reported item. A message trace misses the state that senders acted on,
+ * so a later change to the object, or to what the decision read, takes precedence over the trace's result.
  */
 function* lookBack(place: Place, seen: ReadonlySet<number>): Telling<Found> {
   const woke: Found = place.event === nothing ? { type: "nothing" } : yield* onTheWay(place, seen)
@@ -192,7 +195,7 @@ function* onTheWay(place: Place, seen: ReadonlySet<number>): Telling<Found> {
       const sentence = play && sentenceOfPlay(play, step.sentAt)
       if (sentence) return { type: "play", sentence }
       const decision = step.event === place.event && place.decision ? undefined : behind(step.evidence, place)
-      // Work that waited was decided when its effect was sent, long after what asked for it.
+      // Queued work is decided when its effect is sent, which may be long after the event that queued it.
       if (decision) return { type: "decision", step: { ...step, at: last?.sentAt ?? place.at }, evidence: decision }
       const change = wrote.findLast(
         (each) => each.event === step.event && !seen.has(each.revision) && isNotable(each) && isRelated(each, place),
@@ -206,13 +209,19 @@ function* onTheWay(place: Place, seen: ReadonlySet<number>): Telling<Found> {
   return last ? { type: "began", step: last } : { type: "nothing" }
 }
 
-/** The decision behind what was told last, among those that were made at the same moment: best one of the part that wrote it. */
+/**
+ * Picks the decision behind the last reported item among simultaneous ones. Prefers one by the component that made the
+ * write.
+ */
 function behind(evidence: readonly Evidence[], place: Place): Evidence | undefined {
   const all = evidence.filter((each) => belongs(each, place))
   return all.find(({ say }) => place.change?.user.includes(`:${partOf(say)}-`)) ?? all[0]
 }
 
-/** Whether a decision is one behind what was told last: it had read the object or its owner; behind a decision, it is one of the same part about the same thing. */
+/**
+ * Whether a decision is behind the last reported item. For a change, it must have read the object or its owner.
+ * For another decision, it must be by the same component about the same object.
+ */
 function belongs({ say, read }: Evidence, { change, decision }: Place): boolean {
   const keys = read.map(keyOfRead)
   if (decision)
@@ -220,7 +229,7 @@ function belongs({ say, read }: Evidence, { change, decision }: Place): boolean 
   return !change || keys.includes(change.key) || (change.owner !== "" && keys.includes(change.owner))
 }
 
-/** Whether a change may have led to what was told last. */
+/** Whether a change may have caused the last reported item. */
 function isRelated({ key, owner }: Change, { change, decision }: Place): boolean {
   if (decision) return decision.read.map(keyOfRead).some((each) => each === key || each === owner)
   return !change || key === change.key || key === change.owner
@@ -231,7 +240,7 @@ interface Before {
   readonly passed?: readonly Change[]
 }
 
-/** The last turn of events among what a decision had read, up to the revisions that it had read. */
+/** The last significant change among the objects that a decision read, up to the revisions that it read. */
 function* newestRead(read: readonly Read[], seen: ReadonlySet<number>): Telling<Before | undefined> {
   let newest: Change | undefined
   for (const each of read) {
@@ -244,7 +253,7 @@ function* newestRead(read: readonly Read[], seen: ReadonlySet<number>): Telling<
   return newest && { change: newest }
 }
 
-/** What the object last went through before; of what comes round, as in a crash loop, each thing once. */
+/** The object's previous notable change. Repeats, as in a crash loop, are reported only once. */
 function* lastChange({ key, revision }: Change, seen: ReadonlySet<number>): Telling<Before | undefined> {
   const changes = (yield* askChanges(key)).filter(isNotable)
   const told = new Set(changes.filter((change) => seen.has(change.revision)).map(nameOf))
@@ -256,7 +265,7 @@ function* lastChange({ key, revision }: Change, seen: ReadonlySet<number>): Tell
   return undefined
 }
 
-/** What sort of change it is: one that comes round has the same. */
+/** Identifies the kind of a change, so that repeats can be recognized. */
 const nameOf = (change: Change): string => {
   const { say, about } = sentenceOfChange(change)
   return `${say} ${String(about["reason"] ?? "")}`

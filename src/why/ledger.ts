@@ -7,21 +7,24 @@ import { linesOfChange } from "./lines/changes.ts"
 import { keyOfObject, ownerOf } from "./names.ts"
 import type { Said } from "./said.ts"
 
-/** A revision of an object: what made it, and what it was worth telling. */
+/** One revision of an object, with its cause and its event lines. */
 export interface Change {
   readonly revision: number
-  /** As the page names it: "services/default/web". */
+  /** The page's key: "services/default/web". */
   readonly key: string
   readonly kind: string
   readonly name: string
   /** The key of the object that controls it, or "". */
   readonly owner: string
-  /** `asked`: what is wanted of it changed. `placed`: a node was chosen for it. `going`: it was told to go, and is still there. */
+  /**
+   * `asked`: its spec changed. `placed`: it was assigned to a node. `going`: it was marked for deletion and still
+   * exists.
+   */
   readonly what: "made" | "changed" | "asked" | "placed" | "going" | "gone"
   readonly at: Micros
-  /** The event that brought the request to the API server; `nothing` where the request was not answered. */
+  /** The event that delivered the request to the API server; `nothing` if the request got no response. */
   readonly event: EventId
-  /** Who asked for it: "system:node:node-2", "" where that is not known. */
+  /** The requesting user, such as "system:node:node-2", or "" if unknown. */
   readonly user: string
   readonly lines: readonly Said[]
   /** The conditions that it changed. */
@@ -35,7 +38,7 @@ export interface Condition {
   readonly message: string
 }
 
-/** Who wrote a revision, from the API server's audit list. */
+/** The origin of a revision, from the API server's audit log. */
 export interface Written {
   readonly event: EventId
   readonly user: string
@@ -44,17 +47,17 @@ export interface Written {
 const changesMax = 50_000
 
 /**
- * Which event made which revision of which object, for the newest changes: found by revision, by object, and by event. Of Leases only
- * a change of holder is kept: renewals would fill it.
+ * The most recent changes and the events that caused them, indexed by revision, object and event.
+ * For Leases only changes of holder are kept, because renewals would fill it.
  */
 export class Ledger {
   readonly #changes = new Map<number, Change>()
   readonly #ofKey = new Map<string, number[]>()
   readonly #ofEvent = new Map<EventId, number[]>()
-  /** Told by the audit list before or after the store has shown the revision. */
+  /** Audit entries that arrived before etcd reported their revision. */
   readonly #written = new Map<number, Written>()
 
-  /** The store has made a change, at `at`. */
+  /** Records a change that etcd made at `at`. */
   note(change: ObjectChange, at: Micros): void {
     // The default roles are written together, in one revision. Only the first is kept.
     if (this.#changes.has(change.revision)) return
@@ -78,7 +81,7 @@ export class Ledger {
     })
   }
 
-  /** A request that wrote the revision was answered. */
+  /** Records the request that wrote a revision, once it has been answered. */
   wrote(revision: number, written: Written): void {
     const change = this.#changes.get(revision)
     if (!change) this.#written.set(revision, written)
@@ -97,12 +100,12 @@ export class Ledger {
     return this.#changes.get(revision)
   }
 
-  /** What the request that came with this event has written, oldest first. */
+  /** The changes written by the request that this event delivered, oldest first. */
   byEvent(event: EventId): readonly Change[] {
     return (this.#ofEvent.get(event) ?? []).flatMap((revision) => this.#changes.get(revision) ?? [])
   }
 
-  /** The changes of an object that are kept, oldest first. */
+  /** The retained changes of an object, oldest first. */
   byKey(key: string): readonly Change[] {
     return (this.#ofKey.get(key) ?? []).flatMap((revision) => this.#changes.get(revision) ?? [])
   }

@@ -15,7 +15,7 @@ export const keyOfRead = ({ kind, namespace, name, customResource }: Read): stri
 export const keyOfObject = (object: JsonObject): string =>
   keyFor(textAt(object, "kind"), textAt(object, "metadata", "namespace"), nameOf(object))
 
-/** The key of the object that controls it, or "". A Service stands for the owner of its EndpointSlices, as it is. */
+/** The key of an object's controller, or "". For an EndpointSlice this is its Service. */
 export function ownerOf(object: JsonObject): string {
   const owner = listAt(object, "metadata", "ownerReferences").find(({ controller }) => controller === true)
   return owner

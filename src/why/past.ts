@@ -14,10 +14,13 @@ import { seenIn, type MachineSeen } from "./not/seen.ts"
 import { waitsOf } from "./not/waits.ts"
 import { Scribe } from "./scribe.ts"
 
-/** Events between two looks at the audit lists, which are short. */
+/** The number of events between two reads of the audit logs, which are short. */
 const eventsPerLook = 200
 
-/** A world in one thread that remembers: it knows what its stories ask, from its beginning on, and what plays hide. For commands and tests. */
+/**
+ * A single-threaded world that records all causes from its start, including faults that scenarios hide. For the CLI and
+ * tests.
+ */
 export class Past {
   readonly world: World
   readonly #causes = new Causes()
@@ -25,7 +28,7 @@ export class Past {
 
   readonly #machines: (kernel: Kernel) => readonly MachineSeen[]
 
-  /** `machines`: how they look to who stands beside them; without, reasons that lie there are not told. */
+  /** `machines` returns the machines' real state. Without it, reasons on machines are not reported. */
   constructor(setup: Setup, machines: (kernel: Kernel) => readonly MachineSeen[] = () => []) {
     this.#machines = machines
     this.world = new World(setup)
@@ -56,7 +59,7 @@ export class Past {
     this.world.give(inputs)
   }
 
-  /** Runs through `until`. */
+  /** Runs until `until`, inclusive. */
   run(until: Micros): void {
     while (this.world.run(until, eventsPerLook) >= eventsPerLook) this.#scribe.look()
     this.#scribe.look()

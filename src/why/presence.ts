@@ -10,15 +10,15 @@ import { askInputs, askPlay, type Telling } from "./asks.ts"
 import type { Sentence } from "./contract.ts"
 import { aside, sentenceOfCue, sentenceOfInput } from "./sentences.ts"
 
-/** A decision about silence: whose it was, when it was last heard of, and which process should have spoken. */
+/** A missed heartbeat: the host, the process that should have sent it, and the last one received. */
 interface Silence {
   readonly host: string
   readonly process: string
-  /** When it had renewed its Lease; undefined where it has none. */
+  /** When it last renewed its Lease; undefined if it has no Lease. */
   readonly renewed: string | undefined
 }
 
-/** Whose silence a decision is about. */
+/** The missed heartbeats that a decision is based on. */
 export function silencesOf({ say, about }: Evidence): readonly Silence[] {
   if (say === "node-lifecycle/silent")
     return [{ host: textAt(about, "name"), process: "kubelet", renewed: textAt(about, "renewed") }]
@@ -30,8 +30,8 @@ export function silencesOf({ say, about }: Evidence): readonly Silence[] {
 }
 
 /**
- * Absence is explained by the last presence: when it was last heard of, and what the outside, or a play, had done by then to whoever fell
- * silent. Nothing more where they did nothing to it.
+ * Explains missed heartbeats, which have no causing event: reports the last heartbeat, then the input or scenario fault
+ * that stopped the process, if there was one.
  */
 export function* lastPresence(
   { host, process, renewed }: Silence,
@@ -63,7 +63,7 @@ export function* lastPresence(
   return stopped ? [...presence, sentenceOfInput(stopped, nameOf)] : presence
 }
 
-/** What a play did that nobody hears of the machine; that it may not be told where it hides something. */
+/** The scenario fault that made the machine unreachable, or a notice that the scenario hides the cause. */
 function silencedBy(play: PlayView | undefined, host: string, before: Micros): Sentence | undefined {
   const cue = play?.cues.findLast(
     ({ act, at, machines, recoveredAt }) =>
@@ -106,7 +106,7 @@ function frees(input: Input, host: string, process: string, nameOf: (host: HostI
   return type in freeing && touches(input, host, process, nameOf)
 }
 
-/** Whether it is done to that machine, or to that process on it. */
+/** Whether an input targets that machine, or that process on it. */
 function touches({ to, body }: Input, host: string, process: string, nameOf: (host: HostId) => string): boolean {
   const { type, process: named } = body as { readonly type: string; readonly process?: string }
   return nameOf(hostOf(to)) === host && (type.startsWith("host/") || named === process)

@@ -1,4 +1,4 @@
-// A request's way through the API server, from its audit entry.
+// The stages of a request in the API server, from its audit entry.
 import { pathAction, resourceAction, type Action } from "../api/rbac/rules.ts"
 import { refusingStage, requestStages, type RequestStage, type RequestStep } from "../apiserver/access/steps.ts"
 import type { AuditEntry } from "../apiserver/audit.ts"

@@ -1,10 +1,16 @@
-/** Something worth telling, before it is numbered and dated: `say` is a key of the message catalogue, `about` fills it in. */
+/**
+ * A message for the user, before it gets an ID and a time. `say` is a key of the message catalogue, and `about` has its
+ * values.
+ */
 export interface Said {
   readonly say: string
   readonly about: Readonly<Record<string, string | number>>
-  /** What it is about: "nodes/node-2", "hosts/node-2", "pods/default/web-5d7f-x2k"; "" where it is about nothing that can be shown. */
+  /**
+   * The key of its subject: "nodes/node-2", "hosts/node-2", "pods/default/web-5d7f-x2k"; "" if there is nothing to
+   * show.
+   */
   readonly subject: string
   readonly tone: "normal" | "warning" | "learner"
-  /** Whether it stops "next interesting event" and gets a mark on the timeline. */
+  /** Whether it stops "Next event" and gets a mark on the timeline. */
   readonly interesting: boolean
 }

@@ -4,24 +4,27 @@ import { changesAfter, isReplacedSince, storeRevision } from "../cluster/observe
 import type { Kernel } from "../sim/kernel.ts"
 import { Ledger } from "./ledger.ts"
 
-/** Keeps a ledger of a kernel's store: what was written from the audit lists of its API servers, what it was from the store. */
+/**
+ * Records a kernel's writes in a ledger. The changes come from etcd, and their origins from the API servers' audit
+ * logs.
+ */
 export class Scribe {
   readonly ledger: Ledger
   readonly #kernel: Kernel
   #revision: number
-  /** When the store reached which revision, since the last look. */
+  /** The time of each etcd revision since the last poll. */
   #reached: (readonly [revision: number, at: Micros])[] = []
-  /** How much of each API server's audit list was read, by host. */
+  /** How much of each API server's audit log has been read, by host. */
   readonly #read = new Map<string, number>()
 
-  /** What the store holds already was written before: only what is written from now on has a place in `ledger`. */
+  /** Only writes from now on are recorded, not etcd's existing contents. */
   constructor(kernel: Kernel, ledger = new Ledger()) {
     this.#kernel = kernel
     this.ledger = ledger
     this.#revision = storeRevision(kernel)
   }
 
-  /** A process has handled something at `at`: where the store went on by it, the moment is kept. */
+  /** Called after a process handles an event at `at`. Remembers the time if it advanced etcd's revision. */
   handled(actor: string, at: Micros): void {
     if (actor !== "etcd") return
     const revision = storeRevision(this.#kernel)
@@ -33,7 +36,9 @@ export class Scribe {
     if (revision > (this.#reached.at(-1)?.[0] ?? this.#revision)) this.#reached.push([revision, at])
   }
 
-  /** Writes down what was written since the last look: to be called at least every few hundred events, for audit lists are short. */
+  /**
+   * Records the writes since the last poll. Call it at least every few hundred events, because audit logs are short.
+   */
   look(): void {
     const { revision, changes } = changesAfter(this.#kernel, this.#revision)
     this.#revision = revision
@@ -49,7 +54,7 @@ export class Scribe {
       )?.audit
       if (!audit) continue
       const read = this.#read.get(spec.name) ?? 0
-      // A server that was started again counts from one.
+      // A restarted API server numbers its entries from 1 again.
       for (const { revisions, event, user } of audit.entries.values(read > audit.total ? 1 : read + 1))
         for (const written of revisions) this.ledger.wrote(written, { event, user })
       this.#read.set(spec.name, audit.total)

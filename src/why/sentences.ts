@@ -12,19 +12,19 @@ import { lineOfCue, lineOfRecovery } from "./lines/plays.ts"
 import { keyOfRead } from "./names.ts"
 import type { Said } from "./said.ts"
 
-/** Whether a change is worth a sentence: most are a status that counts on. */
+/** Whether a change deserves a sentence. Most are routine status updates. */
 export const isNotable = ({ what, lines }: Change): boolean => what !== "changed" || lines.length > 0
 
-/** Whether it is a turn of events, and not only something that follows from one, as a taint from silence. */
+/** Whether a change is significant in itself, rather than a side effect such as a taint after missed heartbeats. */
 export const isTurn = ({ what, lines }: Change): boolean =>
   what !== "changed" || lines.some(({ interesting }) => interesting)
 
-/** The last line of a change says most: a Pod that begins to run may be ready by the same report. */
+/** Describes a change by its last interesting line, since one status update can make a Pod both running and ready. */
 export function sentenceOfChange(change: Change): Sentence {
   const { at, event, kind, name, key, what, lines } = change
   const line = lines.findLast(({ interesting }) => interesting) ??
     lines[0] ?? { say: `why/${what}`, about: { kind, name }, subject: key, tone: "normal", interesting: false }
-  // A kubelet that is silent reports nothing: then another part has written so.
+  // If the writer is not a kubelet, the Pod was marked unready because its node is unresponsive.
   const context =
     line.say === "pod/not-ready" && change.user !== "" && !change.user.startsWith("system:node:")
       ? { context: "node" }
@@ -32,7 +32,7 @@ export function sentenceOfChange(change: Change): Sentence {
   return { ...line, about: { ...line.about, ...context }, at, event, read: [] }
 }
 
-/** The change told by what it did to that condition, whatever else it did. */
+/** Describes a change only by its effect on one condition. */
 export function sentenceOfCondition(change: Change, type: string): Sentence {
   const { at, event, kind, name, key } = change
   const condition = change.conditions.find((each) => each.type === type)
@@ -53,7 +53,7 @@ export function sentenceOfDecision({ at, event }: Step, evidence: Evidence): Sen
   return { ...(linesOfDecision(evidence)[0] ?? plain(evidence)), at, event, read: evidence.read }
 }
 
-/** A decision that is no line of its own: its words are filled with all that it says. */
+/** The message for a decision that has no event line. All of its evidence fields become values. */
 function plain({ say, about, read }: Evidence): Said {
   const [first] = read
   return {
@@ -78,7 +78,7 @@ export function sentenceOfInput(input: Input, nameOf: (host: HostId) => string):
   return { ...lineOfInput(input, nameOf), at: input.at, event: eventId(outside, input.number), read: [] }
 }
 
-/** What a cue of a play did. */
+/** The sentence for a scenario's timeline step. */
 export const sentenceOfCue = (cue: CueView): Sentence =>
   told(
     cue.at,
@@ -92,8 +92,8 @@ export const sentenceOfCue = (cue: CueView): Sentence =>
   )
 
 /**
- * What a play did at that moment, when who directs it sent something: its audience is told that there is something where it may not know
- * what. Undefined where the stage was only being set.
+ * The scenario step that ran at `at`, when the scenario runner sent a message. A hidden step is reported as hidden.
+ * Undefined during the scenario's setup.
  */
 export function sentenceOfPlay({ startedAt, cues }: PlayView, at: Micros): Sentence | undefined {
   if (startedAt === undefined || at < startedAt) return undefined
@@ -104,7 +104,7 @@ export function sentenceOfPlay({ startedAt, cues }: PlayView, at: Micros): Sente
 
 const told = (at: Micros, line: Said): Sentence => ({ ...line, at, event: nothing, read: [] })
 
-/** A word of the story itself, about no event. */
+/** A remark in an explanation that refers to no event. */
 export function aside(say: string, at: Micros, about: Said["about"] = {}, subject = ""): Sentence {
   return told(at, { say, about, subject, tone: "normal", interesting: false })
 }

@@ -5,7 +5,7 @@ import type { Chain, Question, Story } from "./contract.ts"
 import type { Change } from "./ledger.ts"
 import { isNotable, sentenceOfCondition } from "./sentences.ts"
 
-/** Tells what is known of a question; undefined where nothing is. */
+/** Explains a question, or returns undefined if nothing is known about it. */
 export function* storyOf(question: Question, scene: Scene): Telling<Story | undefined> {
   switch (question.type) {
     case "object":
@@ -21,7 +21,10 @@ export function* storyOf(question: Question, scene: Scene): Telling<Story | unde
   }
 }
 
-/** Why it is here, why it is where it is, how it is, and why it goes: the latest change of each sort in its present life. */
+/**
+ * Explains an object's creation, scheduling, state and deletion, from the latest change of each kind since it was last
+ * created.
+ */
 function* ofObject(key: string, scene: Scene): Telling<Story | undefined> {
   // Read first: tracing can replay history for seconds, while the cluster moves on.
   const waits = yield* askWaits(key)
@@ -54,7 +57,7 @@ function* ofObject(key: string, scene: Scene): Telling<Story | undefined> {
   return chains.length === 0 && waits.length === 0 ? undefined : { subject: key, chains, waits }
 }
 
-/** Why a condition stands as it does: the last change that touched it; where none did, why the object is here. */
+/** Explains a condition by the last change to it or, if there is none, by the object's last notable change. */
 function* ofCondition(key: string, condition: string, scene: Scene): Telling<Story | undefined> {
   const waits = yield* askWaits(key)
   const changes = yield* askChanges(key)

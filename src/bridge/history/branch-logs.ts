@@ -3,11 +3,11 @@ import { Annals } from "./event-log.ts"
 import type { Branch } from "./branches.ts"
 import type { BranchView, TimelineView } from "../../protocol/time.ts"
 
-/** The annals of all branches. What a branch shares with another one need not be told again: it is copied. */
+/** The event logs of all branches. A new log starts as a copy of the part that its branch shares with another. */
 export class Archive {
   readonly #annals = new Map<number, Annals>()
 
-  /** What is known of a branch. */
+  /** Returns a branch's event log, and creates it if necessary. */
   of(branch: Branch, branches: readonly Branch[]): Annals {
     const known = this.#annals.get(branch.id)
     if (known) return known
@@ -28,7 +28,7 @@ export class Archive {
   }
 }
 
-/** How long two branches are the same: before one of them was given what the other was not. */
+/** The common prefix of two branches: it ends just before the first input that only one of them received. */
 function sharedBy(a: Branch, b: Branch): { readonly until: Micros; readonly inputs: number } {
   let inputs = 0
   while (inputs < a.inputs.length && a.inputs[inputs] === b.inputs[inputs]) inputs++
@@ -36,7 +36,7 @@ function sharedBy(a: Branch, b: Branch): { readonly until: Micros; readonly inpu
   return { until: (differs - 1) as Micros, inputs }
 }
 
-/** What the timeline draws of them. */
+/** The branches and activity that the timeline draws. */
 export const viewTimeline = (branches: readonly Branch[], { activity, ready, forgotten }: Annals): TimelineView => ({
   branches: branches.map(viewBranch),
   activity,

@@ -5,7 +5,7 @@ import type { Input } from "../../sim/recording.ts"
 import type { Moment } from "../shards/sharded-world.ts"
 import type { SavedBranch } from "../../protocol/time.ts"
 
-/** One past of a world: what it was given, and how far it has been run. A branch and its parent share their first inputs. */
+/** One timeline of a world: its inputs, and how far it has run. A branch shares its first inputs with its parent. */
 export interface Branch {
   readonly id: number
   readonly name: string
@@ -15,12 +15,12 @@ export interface Branch {
   readonly end: Micros
 }
 
-/** All pasts of a world, without the world. Of two branches, the inputs that are the same objects are the ones that they share. */
+/** All branches of a world, without simulation state. Inputs that two branches share are identical objects. */
 export class Branches {
   readonly #all = new Map<number, Branch>()
   #lastId = 0
 
-  /** A world with one empty branch, or with those that were saved: parents before their children. */
+  /** Starts with one empty branch, or with the saved ones, which must list parents before their children. */
   constructor(saved: readonly SavedBranch[] = []) {
     for (const { id, name, parent, forkedAt, shared, inputs, end } of saved) {
       const before = parent === undefined ? [] : this.get(parent).inputs.slice(0, shared)
@@ -52,11 +52,11 @@ export class Branches {
     return branch
   }
 
-  /** A branch that begins where `parent` has been given these of its inputs, and no more. */
+  /** Creates a branch from `parent` that keeps only `inputs`, a prefix of the parent's. */
   fork(parent: Branch, inputs: readonly Input[], now: Micros, name: string | undefined): Branch {
     assert(!this.isFull, `a world has at most ${branchesMax} branches`)
     const id = this.#lastId + 1
-    // An input that was given and has not happened lies one instant ahead.
+    // An input that was submitted but not yet handled is one microsecond ahead of `now`.
     const forkedAt = Math.max(now, inputs.at(-1)?.at ?? 0) as Micros
     return this.#put({
       id,
@@ -68,7 +68,7 @@ export class Branches {
     })
   }
 
-  /** The branch got so far, with these inputs. */
+  /** Records that a branch has run until `now`, with these inputs. */
   extend(id: number, inputs: readonly Input[], now: Micros): Branch {
     const branch = this.get(id)
     return now > branch.end || inputs !== branch.inputs
@@ -80,7 +80,10 @@ export class Branches {
     this.#put({ ...this.get(id), name: name.slice(0, branchNameMax) })
   }
 
-  /** Its children become its parent's; the children of the first branch, of which the oldest takes its place, become that one's. */
+  /**
+   * Removes a branch and reparents its children. If it is the root, its oldest child becomes the root and adopts the
+   * others.
+   */
   remove(id: number): void {
     const gone = this.get(id)
     assert(this.#all.size > 1, "a world has a branch")
@@ -114,7 +117,10 @@ export class Branches {
   }
 }
 
-/** Whether that moment is one of the branch's past or future: it had been given the first of its inputs, and was due no other one. */
+/**
+ * Whether a checkpoint lies on this branch: it has received a prefix of the branch's inputs, and no further input was
+ * due.
+ */
 export function isMomentOf({ inputs }: Branch, { now, given, last }: Moment): boolean {
   return (given === 0 || inputs[given - 1] === last) && (inputs[given]?.at ?? never) > now
 }

@@ -12,7 +12,7 @@ openCatalogue()
 const second = (at: number): Micros => micros(at * 1_000_000)
 let asked = 0
 
-/** A story in words: each chain from the thing to its cause, with seconds since the beginning. */
+/** An explanation as text: each chain from effect to cause, with times in seconds since the start. */
 function wordsOf(story: Story | undefined): readonly string[] {
   return (story?.chains ?? []).flatMap(({ asks, sentences }) => [
     asks,
@@ -28,7 +28,7 @@ async function why(page: Page, question: Question): Promise<Story | undefined> {
   return page.answers.find(isIt)?.story
 }
 
-/** Does something at that moment. */
+/** Runs until the given time, pauses, and sends the requests. */
 async function at(page: Page, seconds: number, ...orders: readonly Order[]): Promise<void> {
   page.order({ type: "pace", playing: true, speed: 1000 })
   for (let frame = await page.frame(); frame.now < second(seconds); frame = await page.frame()) await page.pass(1)
@@ -49,7 +49,7 @@ async function podsOf(page: Page): Promise<readonly PodView[]> {
   return [...pods.values()].filter(({ namespace }) => namespace === "default")
 }
 
-describe("the story of a Pod that took the place of a deleted one", () => {
+describe("the explanation of a Pod that replaced a deleted one", () => {
   let page: Page
   let key: string
   let told: readonly string[]
@@ -65,20 +65,20 @@ describe("the story of a Pod that took the place of a deleted one", () => {
     told = wordsOf(await why(page, { type: "object", key }))
   })
 
-  it("leads back to the line by which the other one was deleted, and from its place to the scheduler", () => {
+  it("traces its creation to the delete command, and its placement to the scheduler", () => {
     const [here, placed] = [told.indexOf("why>here"), told.indexOf("why>placed")]
     const chain = told.slice(here + 1, placed)
     expect(chain[0]).toMatch(/^ {2}10\d\.\d{3} .*Pod \S+ created/)
     expect(chain.join("\n")).toMatch(/ReplicaSet controller: .*has 2 of 3 desired Pods/)
     expect(chain.at(-1)).toMatch(/^ {2}100\.\d{3} You ran kubectl delete pod/)
     expect(told.slice(placed + 1).join("\n")).toMatch(/The scheduler/)
-    // Its kubelet lives in the other shard, and answered to a message from this one.
+    // The kubelet runs in the other shard, and reacted to a message from this one.
     expect(told.slice(told.indexOf("why>state")).join("\n")).toMatch(
       /The kubelet on node-\d started container nginx in/,
     )
   })
 
-  it("is the same when all of it has to be run again: at a moment that was gone to, and in a world that was opened", async () => {
+  it("is the same when the past must be replayed, after a seek or after reopening", async () => {
     page.order({ type: "save", id: 1 })
     await page.pass()
     const { saved } = page.last("saved") as SavedAnswer
@@ -93,7 +93,7 @@ describe("the story of a Pod that took the place of a deleted one", () => {
     expect(wordsOf(await why(again, { type: "object", key }))).toEqual(told)
   }, 60_000)
 
-  it("can be asked of a line and of a message on its way, and of what nobody knows", async () => {
+  it("is available for a log line and an in-flight message, and is undefined for unknown subjects", async () => {
     const line = linesOf(page).find(({ say, subject }) => say === "pod/scheduled" && subject === key) as Line
     expect(wordsOf(await why(page, { type: "event", event: line.event, at: line.at })).at(-1)).toMatch(
       /You ran kubectl delete pod/,
@@ -106,7 +106,7 @@ describe("the story of a Pod that took the place of a deleted one", () => {
     expect(await why(page, { type: "event", event: -3, at: second(100) })).toBeUndefined()
   })
 
-  it("leaves the world alone", async () => {
+  it("does not change the history", async () => {
     const { hash } = await page.record()
     await why(page, { type: "object", key })
     page.order({ type: "seek", at: second(110) })
@@ -118,7 +118,7 @@ describe("the story of a Pod that took the place of a deleted one", () => {
   })
 })
 
-it("of a Pod that was evicted ends at the crash of its machine, however long ago that was", async () => {
+it("traces an evicted Pod to the crash of its machine, however long ago it was", async () => {
   const page = await new Page().boot()
   await at(page, 61, { type: "run", run: "1", line: "kubectl apply -f -", stdin: web, follow: false })
   await at(page, 90)
@@ -133,14 +133,15 @@ it("of a Pod that was evicted ends at the crash of its machine, however long ago
   expect(wordsOf(await why(page, { type: "condition", key: `nodes/${node}`, condition: "Ready" })).at(-1)).toBe(
     told.at(-1),
   )
-  // Many controllers answer to a Pod that is not ready any more: of each line the one that wrote it is told.
+  // Many controllers react to a Pod that becomes unready. Each line is attributed to the controller that made its
+  // write.
   const fewer = linesOf(page).find(({ say, at: moment }) => say === "service/endpoints" && moment > second(100)) as Line
   expect(
     wordsOf(await why(page, { type: "event", event: fewer.event, at: fewer.at, revision: fewer.revision ?? 0 }))[1],
   ).toMatch(/The EndpointSlice controller/)
 })
 
-it("a store that loses the majority of its members says so, and whose doing it was; and that it goes on", async () => {
+it("reports etcd's loss of quorum, its cause and its recovery", async () => {
   const page = await new Page().boot(1, { controlPlanes: 3, etcd: 3, nodes: 1 })
   await at(page, 61, { type: "act", action: { type: "host/crash", host: "control-plane-1" } })
   await at(page, 70, { type: "act", action: { type: "host/crash", host: "control-plane-2" } })

@@ -18,26 +18,26 @@ import { listen, type Heard } from "./write-listener.ts"
 import type { Playbill } from "./scenario-runs.ts"
 import type { PlayView } from "../../protocol/scenario.ts"
 
-/** A stretch of the past that somebody has listened to, and how to go back in it. */
+/** A span of the past whose writes and causes were recorded. */
 interface Memory extends Heard {
   trace(event: EventId, at: Micros): Promise<Trace>
 }
 
-/** How much of what is not known any more is run again first; each further time it is twice as much. */
+/** The length of the first span that is replayed. Each further span is twice as long. */
 const stretchMicros = seconds(20)
-/** Between two turns of others while the past is run again, in events. */
+/** The number of events to replay before yielding to other tasks. */
 const eventsPerTurn = 200
 
 /**
- * Tells stories of the moment that is shown. What was listened to since that moment was gone to is known; what was before is found by
- * running it again in second worlds, of which the world that is shown notices nothing.
+ * Answers "why?" questions about the current time. Everything since the last seek is already recorded.
+ * Anything earlier is found by replaying it in scratch worlds, which do not affect the current one.
  */
 export class Historian {
   readonly #chronicle: Chronicle
   readonly #playbill: Playbill
-  /** Lets whatever else waits have its turn. */
+  /** Yields to other pending tasks. */
   readonly #turn: () => Promise<void>
-  /** What was heard of the world that is shown. */
+  /** The writes recorded in the current world. */
   readonly #heard: () => Heard
 
   constructor(chronicle: Chronicle, playbill: Playbill, heard: () => Heard, turn: () => Promise<void>) {
@@ -47,7 +47,10 @@ export class Historian {
     this.#turn = turn
   }
 
-  /** The story of a question; undefined where nothing is known of it, or where another moment is shown before it is found. */
+  /**
+   * Explains a question. Returns undefined if nothing is known about it, or if a seek happens before the explanation is
+   * complete.
+   */
   async tell(question: Question): Promise<Story | undefined> {
     const { kernel } = this.#chronicle.local
     const past = new Recollection(this.#chronicle, this.#playbill.view, this.#heard(), this.#turn)
@@ -59,7 +62,7 @@ export class Historian {
       const story = await past.tell(storyOf(question, scene))
       return this.#chronicle.local.kernel === kernel ? story : undefined
     } catch (error) {
-      // Its branch may have gone meanwhile.
+      // The branch may have been deleted in the meantime.
       if (this.#chronicle.local.kernel !== kernel) return undefined
       throw error
     } finally {
@@ -68,13 +71,13 @@ export class Historian {
   }
 }
 
-/** What is remembered for one story: it grows backwards as the story asks. */
+/** The recorded spans for one query. They extend backwards in time as the query needs them. */
 class Recollection {
   readonly #chronicle: Chronicle
   readonly #play: PlayView | undefined
   readonly #branch: number
   readonly #turn: () => Promise<void>
-  /** The newest first; each one ends where the one before begins. */
+  /** Newest first. Each span ends where the previous element begins. */
   readonly #memories: Memory[]
   readonly #worlds: Engine[] = []
 
@@ -109,7 +112,7 @@ class Recollection {
       case "changes":
         return this.#changes(ask.key)
       case "waits":
-        // Machines as they are would tell what a play hides.
+        // The machines' real state would reveal faults that the scenario hides.
         return waitsOf(
           ask.key,
           seenIn(this.#chronicle.local.kernel, this.#play?.hides ? [] : await this.#chronicle.machines()),
@@ -123,7 +126,10 @@ class Recollection {
     }
   }
 
-  /** The way back, as far as it can be found: what was sent long before it was due is looked for further and further back. */
+  /**
+   * Traces an event's causes as far back as possible. An event sent long before it was due is searched for in ever
+   * earlier spans.
+   */
   async #trace(event: EventId, at: Micros): Promise<Trace> {
     const steps: Step[] = []
     let rest: Trace["rest"] = { event, at, evidence: [] }
@@ -132,15 +138,15 @@ class Recollection {
       if (part && part.steps.length > 0) {
         steps.push(...withEvidence(rest.evidence, part.steps))
         rest = part.rest
-        // It was handled in this stretch, and sent before it: who handled it has spoken here.
+        // The event was handled in this span but sent earlier. Keep the evidence that its handler recorded here.
       } else rest = { ...rest, evidence: [...rest.evidence, ...(part?.rest?.evidence ?? [])] }
-      // Nothing of it is known: it was sent before anybody listened.
+      // The event was sent before any recorded span, so replay an earlier one.
       if (steps.length === 0 && i === this.#memories.length - 1) await this.#remember(rest?.at ?? at)
     }
     return { steps, rest }
   }
 
-  /** The changes of an object, from its making on, where it is there and says when that was. */
+  /** The recorded changes of an object. They go back to its creation if it still exists and has a creationTimestamp. */
   async #changes(key: string): Promise<readonly Change[]> {
     const known = (): readonly Change[] => sorted(this.#memories.flatMap(({ ledger }) => ledger.byKey(key)))
     const object = servedAt(this.#chronicle.local.kernel, storedKey(key))
@@ -155,7 +161,7 @@ class Recollection {
     return this.#memories.at(-1)?.from ?? (0 as Micros)
   }
 
-  /** Runs a further stretch of the past again, one that holds `at` and is longer than those before. */
+  /** Replays an earlier span of the past that contains `at` and is longer than the previous ones. */
   async #remember(at: Micros): Promise<void> {
     const until = this.#oldest
     if (until === 0) return

@@ -2,19 +2,26 @@ import { minutes, type Micros } from "../../base/time.ts"
 import { isMomentOf, type Branch } from "./branches.ts"
 import type { Moment } from "../shards/sharded-world.ts"
 
-/** Between two moments near the end of a branch: so much is run again at most. */
+/** The most replay time between two checkpoints near the end of a branch. */
 const workBetweenMillis = 25
-/** Up to this age moments lie so close; further back their gaps grow, slowly for so many times as long (a session of half an hour), then fast. */
+/**
+ * Checkpoints up to this age are evenly spaced. Gaps then grow slowly until `timesFar` times this age (half an hour),
+ * and quickly after that.
+ */
 const ageNear = minutes(12)
 const timesFar = 2.5
-/** By how much at most. Two moments share all that did not change between them: those far apart hold most, and there are few of them. */
+/**
+ * The largest factor by which a gap grows. Checkpoints share unchanged state, so distant ones use the most memory each,
+ * but there are few of them.
+ */
 const spreadMax = 2_000
-/** The most moments that are kept, of all branches: what they hold is bounded, whatever the world does. */
+/** The most checkpoints across all branches. This bounds memory use, whatever the world does. */
 const momentsMax = 192
 
 /**
- * The moments that are kept of a world, on all its branches. They lie so far apart as they are far from the end of their branch, and
- * there are never more than so many. A branch's first and last moment stay.
+ * A bounded set of checkpoints for all branches of a world. Their spacing grows with the distance from the end of their
+ * branch.
+ * A branch's first and last checkpoints are retained.
  */
 export class Moments {
   #all: Moment[] = []
@@ -27,12 +34,15 @@ export class Moments {
     this.#all.push(moment)
   }
 
-  /** The last one from which `at` can be reached on that branch. An input that was given lies ahead of its moment, and may be behind `at`. */
+  /**
+   * The latest checkpoint from which `at` can be reached on a branch. A checkpoint's last input may be later than the
+   * checkpoint itself, and later than `at`.
+   */
   nearest(branch: Branch, at: Micros): Moment | undefined {
     return this.#of(branch).findLast(({ now, last }) => now <= at && (last?.at ?? 0) <= at)
   }
 
-  /** Whether a moment is worth keeping where the branch has come so far. */
+  /** Whether a checkpoint at this point is far enough from its neighbours to be worth taking. */
   wants(branch: Branch, { now, workMillis }: Pick<Moment, "now" | "workMillis">): boolean {
     const gap = workBetweenMillis * spread(branch.end - now)
     let [before, after] = [-Infinity, Infinity]
@@ -43,7 +53,7 @@ export class Moments {
     return workMillis - before >= gap && after - workMillis >= gap / 2
   }
 
-  /** Takes away those that lie too close together, and those that no branch needs. */
+  /** Removes and returns the checkpoints that are too close together, or that no branch needs. */
   thin(branches: readonly Branch[]): readonly Moment[] {
     const gone: Moment[] = []
     for (let victim = this.#victim(branches); victim; victim = this.#victim(branches)) {
@@ -59,7 +69,7 @@ export class Moments {
       .sort((a, b) => a.handled - b.handled || a.given - b.given)
   }
 
-  /** The moment that is missed least, if there is one to spare. */
+  /** The least useful checkpoint, if one should be removed. */
   #victim(branches: readonly Branch[]): Moment | undefined {
     const worth = new Map<Moment, number>(this.#all.map((moment) => [moment, 0]))
     for (const branch of branches) {
@@ -79,7 +89,7 @@ export class Moments {
   }
 }
 
-/** By how much moments of that age lie farther apart than those near the end. */
+/** The factor by which gaps between checkpoints of this age exceed those near the end of a branch. */
 function spread(age: number): number {
   const times = Math.max(1, age / ageNear)
   return Math.min(Math.min(times, timesFar) ** 1.5 * Math.max(1, times / timesFar) ** 4, spreadMax)

@@ -8,7 +8,7 @@ import type { Line } from "../../protocol/protocol.ts"
 /** How far a skip searches, in simulated minutes. If it finds nothing, it stops there and says so. */
 export const skipMinutes = { interesting: 60, busy: 10 } as const
 
-/** A skip to the next interesting event, or to the end of quiet time, found none. */
+/** The message for a skip that found no interesting event, or no end to the idle period. */
 export const nothingCame = (context: "interesting" | "busy"): Said => ({
   say: "skip/nothing",
   about: { minutes: skipMinutes[context], context },
@@ -17,7 +17,9 @@ export const nothingCame = (context: "interesting" | "busy"): Said => ({
   interesting: false,
 })
 
-/** Numbers the lines of a session, writes them down in the annals of the branch that is shown, and keeps those that no frame has taken yet. */
+/**
+ * Numbers a session's event lines, appends them to the current branch's event log, and queues them for the next frames.
+ */
 export class Journal {
   #next = 1
   #waiting: readonly Line[] = []
@@ -32,14 +34,14 @@ export class Journal {
     return this.#annals
   }
 
-  /** Another branch is shown: what is known of it is told again. */
+  /** Switches to another branch's log, and queues all of its lines to be sent again. */
   turnTo(annals: Annals): void {
     this.#annals = annals
     this.#waiting = annals.lines
     this.#retold = true
   }
 
-  /** `event`: whose handling brought them about; `revision`: what the store wrote by it. */
+  /** `event` is the event whose handling caused the lines, and `revision` is the etcd revision that it wrote. */
   add(at: Micros, told: readonly Said[], event: EventId = nothing, revision?: number): void {
     if (told.length === 0) return
     const lines = told.map((line): Line => ({
@@ -51,11 +53,11 @@ export class Journal {
     }))
     this.#annals.addLines(lines)
     this.#waiting = [...this.#waiting, ...lines]
-    // Nobody has taken any for long: what is remembered is all that there will be to read.
+    // No frame has been requested for a long time, so drop the queue and resend the bounded log instead.
     if (this.#waiting.length > waitingMax) this.turnTo(this.#annals)
   }
 
-  /** What may be told after its time: once, and for its place among the others. */
+  /** Inserts late lines in time order, skipping duplicates. */
   insert(told: readonly Told[]): void {
     this.#waiting = [
       ...this.#waiting,
@@ -65,7 +67,7 @@ export class Journal {
     ]
   }
 
-  /** The oldest that were not taken yet, as many as a frame may hold. */
+  /** Dequeues the oldest lines, up to the limit for one frame. */
   take(): { readonly retold: boolean; readonly lines: readonly Line[] } {
     const taken = { retold: this.#retold, lines: this.#waiting.slice(0, linesOfFrame) }
     this.#waiting = this.#waiting.slice(linesOfFrame)
@@ -74,8 +76,8 @@ export class Journal {
   }
 }
 
-/** With nodes and hosts, what a frame may hold. */
+/** The most lines in one frame, which also carries nodes and hosts. */
 const linesOfFrame = 100
 
-/** More than annals hold. */
+/** More lines than an event log holds. */
 const waitingMax = 5_000

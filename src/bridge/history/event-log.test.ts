@@ -19,8 +19,8 @@ const line = (id: number, at: number, interesting = false): Line => ({
 })
 const hours = 3_600_000_000
 
-describe("annals", () => {
-  it("know what was told, event by event, and of a whole instant", () => {
+describe("an event log", () => {
+  it("tracks which events and whole instants it covers", () => {
     const annals = new Annals()
     annals.learn(place(5, 2, 7))
     expect(
@@ -33,7 +33,7 @@ describe("annals", () => {
     expect([annals.knows(place(5, 99, 1)), annals.knows(place(6)), annals.knownUntil]).toEqual([true, false, 5])
   })
 
-  it("stay as large after ten hours as after one, and count what they let go", () => {
+  it("stays bounded over ten hours, and counts the lines it drops", () => {
     const annals = new Annals()
     const sizes: number[] = []
     let told = 0
@@ -57,7 +57,7 @@ describe("annals", () => {
     expect(ready.values.at(-1)).toBe(1_499 % 7)
   })
 
-  it("keep of a number that changes twice in an instant what it is then", () => {
+  it("keeps the last value of a count that changes twice in one instant", () => {
     const annals = new Annals()
     for (const [at, count] of [
       [1, 0],
@@ -70,7 +70,7 @@ describe("annals", () => {
     expect(annals.ready).toEqual({ at: [2, 4], values: [3, 0] })
   })
 
-  it("of a branch begin with what it shares with another one, and no more", () => {
+  it("starts with exactly the part that its branch shares with another", () => {
     const input = (at: number) =>
       ({ at: micros(at), number: 1, to: 1, body: { type: "x" } }) as unknown as Branch["inputs"][number]
     const branch = (id: number, inputs: Branch["inputs"], end: number): Branch => ({

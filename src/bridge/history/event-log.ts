@@ -3,20 +3,20 @@ import type { Event } from "../../sim/types.ts"
 import type { Line } from "../../protocol/protocol.ts"
 import type { Curve, TimelineView } from "../../protocol/time.ts"
 
-/** An event's place in the total order. */
+/** An event's position in the total order. */
 export type Place = Pick<Event, "at" | "from" | "seq">
 
-/** So many lines are kept of a branch; beyond that plain ones go before those that get a mark. */
+/** The most lines per branch. Beyond it, ordinary lines are dropped before interesting ones. */
 const linesMax = 3_000
-/** So many lines are kept when there are too many. */
+/** The number of lines left after trimming. */
 const linesKept = 2_000
 const bucketsMax = 240
 const widthMicrosMin = 1_000_000
 const pointsMax = 500
 
 /**
- * What is remembered of one branch, so that going back needs no telling again: what was said, how much happened when, how many Pods were
- * ready. What lies before {@link knows} was told; playing through it again tells nothing twice. All of it is bounded, however long a world runs.
+ * The bounded record of one branch: its event lines, its write activity and its ready Pods over time.
+ * Events for which {@link covers} is true are already logged, so replaying them after a rewind adds nothing twice.
  */
 export class Annals {
   #lines: readonly Line[] = []
@@ -24,7 +24,7 @@ export class Annals {
   #widthMicros = widthMicrosMin
   #counts: readonly number[] = []
   #ready: Curve = { at: [], values: [] }
-  /** The last event that is known; every event of its instant where it is told whole. */
+  /** The position of the last logged event. Its `seq` is `never` if the whole instant is logged. */
   #known: Place = { at: 0 as Micros, from: 0 as Event["from"], seq: 0 }
   #inputsTold = 0
 
@@ -40,28 +40,28 @@ export class Annals {
     return { widthMicros: this.#widthMicros, counts: this.#counts }
   }
 
-  /** Pods that are ready, outside kube-system. */
+  /** The number of ready Pods outside kube-system over time. */
   get ready(): Curve {
     return this.#ready
   }
 
-  /** How many of the branch's inputs were told. */
+  /** How many of the branch's inputs have been logged. */
   get inputsTold(): number {
     return this.#inputsTold
   }
 
-  /** The instant up to which, with all that happens at it, everything is known. */
+  /** The last instant whose events have all been logged. */
   get knownUntil(): Micros {
     return this.#known.seq === never ? this.#known.at : (Math.max(0, this.#known.at - 1) as Micros)
   }
 
-  /** Whether what an event brought about was told. */
+  /** Whether the effects of an event have been logged. */
   knows({ at, from, seq }: Place): boolean {
     const known = this.#known
     return at !== known.at ? at < known.at : from !== known.from ? from < known.from : seq <= known.seq
   }
 
-  /** Everything up to this event was told; of this instant where `whole`, all. */
+  /** Marks everything up to and including this event as logged. */
   learn(place: Place): void {
     if (!this.knows(place)) this.#known = place
   }
@@ -80,7 +80,7 @@ export class Annals {
     if (this.#lines.length > linesMax) this.#letGo()
   }
 
-  /** Puts lines where their moment is; gives those that had not been told. */
+  /** Inserts lines in time order, and returns those that were new. */
   insertLines(lines: readonly Line[]): readonly Line[] {
     const known = new Set(this.#lines.map(nameOf))
     const news = lines.filter((line) => line.at > (this.#forgotten?.until ?? -1) && !known.has(nameOf(line)))
@@ -88,7 +88,7 @@ export class Annals {
     return news
   }
 
-  /** Something was written to the store. */
+  /** Counts one write to etcd. */
   countWrite(at: Micros): void {
     while (at >= this.#widthMicros * bucketsMax) this.#widen()
     const bucket = Math.floor(at / this.#widthMicros)
@@ -98,7 +98,7 @@ export class Annals {
     this.#counts = counts
   }
 
-  /** So many Pods are ready from `at` on. */
+  /** Records that `count` Pods are ready from `at` on. */
   countReady(at: Micros, count: number): void {
     const { at: moments, values } = this.#ready
     if (values.at(-1) === count || (values.length === 0 && count === 0)) return
@@ -109,7 +109,7 @@ export class Annals {
     })
   }
 
-  /** What is known of another branch that is the same up to `at`, with its first `inputs`. */
+  /** Copies the log for a branch that is identical until `at` and shares the first `inputs` inputs. */
   upTo(at: Micros, inputs: number): Annals {
     const copy = new Annals()
     copy.#lines = this.#lines.filter((line) => line.at <= at)
@@ -127,7 +127,7 @@ export class Annals {
   #letGo(): void {
     const excess = this.#lines.length - linesKept
     let plain = this.#lines.filter(({ interesting }) => !interesting).length
-    // The newest plain lines are read, too: a tenth of all stays theirs.
+    // Recent ordinary lines matter too, so a tenth of the log is reserved for them.
     const plainGone = Math.min(excess, Math.max(0, plain - linesKept / 10))
     plain = plainGone
     let marked = excess - plainGone
@@ -151,14 +151,14 @@ export class Annals {
 
 const nameOf = ({ at, say, about }: Line): string => `${at} ${say} ${JSON.stringify(about)}`
 
-/** The stretch in which a fork lies has happened in part: so has its share of the writes. */
+/** Truncates the buckets at a fork. The bucket that contains the fork keeps a proportional share of its writes. */
 function countsUpTo(counts: readonly number[], end: number): readonly number[] {
   const whole = Math.floor(end)
   const share = Math.round((counts[whole] ?? 0) * (end - whole))
   return [...counts.slice(0, whole), ...(share > 0 ? [share] : [])]
 }
 
-/** Of points that lie closest together the later ones, until there are half as many as may be. */
+/** Downsamples a curve that exceeds the limit to half of it. Of points that are close together, the last is kept. */
 function thinned(curve: Curve): Curve {
   if (curve.at.length <= pointsMax) return curve
   let { at, values } = curve

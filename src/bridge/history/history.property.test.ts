@@ -15,10 +15,13 @@ import { web } from "../fixtures/web.ts"
 import { caseCount } from "../../testing/case-count.ts"
 
 const topology: Topology = { ...defaultTopology, nodes: 3, seed: 7 }
-/** Each of the sessions runs a cluster for minutes, and each of its branches once more: seconds of a processor, and more where others want it too. */
+/**
+ * Each session simulates minutes and then replays every branch. That takes seconds of CPU time, and longer on a busy
+ * machine.
+ */
 const patienceMillis = 300_000
 
-/** What a learner may do; `by` chooses among what is there, in thousandths. */
+/** A learner's action. `by` (0 to 999) selects its target or amount. */
 interface Deed {
   readonly type: "run" | "line" | "fault" | "seek" | "fork" | "switch" | "step" | "reopen" | "scratch"
   readonly by: number
@@ -89,7 +92,7 @@ const straight = (inputs: readonly Input[], until: Micros): string => {
   return "error" in world ? world.error : world.hash()
 }
 
-/** A session, and beside it what its branches should have been given. */
+/** A session, with a model of the inputs that each branch should have. */
 class Told {
   readonly given = new Map<number, readonly Input[]>([[1, []]])
   chronicle: Chronicle
@@ -154,7 +157,7 @@ class Told {
     expect(await this.chronicle.hash()).toBe(hash)
   }
 
-  /** A second world is run, cut and stopped: nothing of it shows. */
+  /** Crashes a host in a scratch world, and checks that the real one is unaffected. */
   async #scratch(by: number): Promise<void> {
     const { chronicle } = this
     const { now, branch, end } = chronicle
@@ -167,9 +170,9 @@ class Told {
   }
 }
 
-describe("the past of a world", () => {
+describe("a world's history", () => {
   it.each([1, 2] as const)(
-    "is what its inputs lead to, on every branch, whatever was run, changed, sought, forked and saved on the way (%i shards)",
+    "matches a fresh replay of every branch after any mix of runs, inputs, seeks, forks and saves (%i shards)",
     async (shards) => {
       await fc.assert(
         fc.asyncProperty(deeds, async (list) => {

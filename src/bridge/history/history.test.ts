@@ -13,7 +13,7 @@ import type { Moment } from "../shards/sharded-world.ts"
 const crash = { type: "host/crash" } as Body
 const node = actorId(2 as HostId, 0)
 
-it("can be kept after any event of a cluster's first minutes", () => {
+it("can take a checkpoint after any event of a cluster's first minutes", () => {
   const world = new World(openCluster(defaultTopology, { epochMicros, shards: 1 }).setup)
   while (world.now < minutes(4)) {
     world.moment()
@@ -21,8 +21,8 @@ it("can be kept after any event of a cluster's first minutes", () => {
   }
 })
 
-describe("a chronicle", () => {
-  it("gives an input of the past again as its time comes, and holds nothing of it before", async () => {
+describe("a history", () => {
+  it("replays a past input at its time, and has no trace of it earlier", async () => {
     const chronicle = await openChronicle(defaultTopology, 1)
     await runTo(chronicle, seconds(30))
     const { at } = chronicle.input(node, crash)
@@ -37,7 +37,7 @@ describe("a chronicle", () => {
     expect(chronicle.local.kernel.hosts[1]?.condition).toBe("down")
   })
 
-  it("forks where the past is changed, and not where the branch ends, whatever stood there before", async () => {
+  it("forks on an input in the past, but not on one at the end of the branch", async () => {
     const chronicle = await openChronicle(defaultTopology, 1)
     await runTo(chronicle, seconds(30))
     chronicle.input(node, crash)
@@ -49,7 +49,7 @@ describe("a chronicle", () => {
     expect(chronicle.branch).toMatchObject({ id: 2, parent: 1, forkedAt: seconds(35) })
   })
 
-  it("tells its watchers of another world once it stands there", async () => {
+  it("notifies observers of the new world only once a seek has arrived", async () => {
     const chronicle = await openChronicle(defaultTopology, 1)
     await runTo(chronicle, seconds(60))
     const worlds: number[] = []
@@ -58,7 +58,7 @@ describe("a chronicle", () => {
     expect(worlds).toEqual([seconds(20)])
   })
 
-  it("reaches the end again without running anything twice", async () => {
+  it("returns to the end of a branch without replaying anything", async () => {
     const chronicle = await openChronicle(defaultTopology, 1)
     await runTo(chronicle, seconds(90))
     await chronicle.seek(seconds(10))
@@ -81,8 +81,8 @@ const moment = (id: number, work: number): Moment => ({
   last: undefined,
 })
 
-describe("the moments that are kept", () => {
-  it("are never more than so many, with gaps that grow with age, and the first and the last stay", () => {
+describe("checkpoints", () => {
+  it("are bounded, have gaps that grow with age, and include the first and the last", () => {
     const branches = new Branches()
     const moments = new Moments()
     for (let i = 0; i <= 60_000; i += 10) {
@@ -104,7 +104,7 @@ describe("the moments that are kept", () => {
 describe("branches", () => {
   const input = (at: number, number: number): never => Object.freeze({ at, number, to: 0, body: crash }) as never
 
-  it("share the first inputs, and what is a moment of both is one that had been given no more", () => {
+  it("share their first inputs, and the checkpoints that received no others", () => {
     const branches = new Branches()
     const [a, b] = [input(10, 1), input(20, 2)]
     const first = branches.extend(1, [a, b], 30 as Micros)
@@ -117,7 +117,7 @@ describe("branches", () => {
       isMomentOf(first, late),
       isMomentOf(second, late),
     ]).toEqual([true, true, true, false])
-    // What lies before an input that was due is no moment of the branch.
+    // A checkpoint that lacks an input that was already due is not on the branch.
     expect(isMomentOf(first, { ...early, now: 20 as Micros })).toBe(false)
     expect(branches.saved()).toMatchObject([
       { id: 1, shared: 0, inputs: [a, b] },
@@ -125,7 +125,7 @@ describe("branches", () => {
     ])
   })
 
-  it("become their grandparent's when a branch goes, and are bounded", () => {
+  it("are reparented when their parent is removed, and are limited in number", () => {
     const branches = new Branches()
     const second = branches.fork(branches.get(1), [], 10 as Micros, undefined)
     branches.fork(second, [], 20 as Micros, undefined)

@@ -13,25 +13,25 @@ import { LocalShard, type Look, type Shard } from "../shards/shard.ts"
 import type { SavedBranch } from "../../protocol/time.ts"
 import type { FlowCourse } from "../../protocol/traffic.ts"
 
-/** On the way to another moment: between two questions whether to go on, in events. */
+/** During a seek, the number of events between checks for cancellation. */
 const eventsBetweenQuestions = 500
-/** Running on: between two looks whether a moment is worth keeping, in events. */
+/** While running forward, the number of events between checks for whether to take a checkpoint. */
 const eventsBetweenLooks = 100
 
 /**
- * The whole past of a world, on all its branches, and the world as it stands at one moment of it. Where that moment lies before the
- * end of its branch it is history: what the branch was given is given again as its time comes, and whoever changes anything forks.
- * A moment is reached by running again from the nearest one that is kept.
+ * All branches of a world, and its state at the current time. Before the end of a branch, recorded inputs are replayed
+ * at their times,
+ * and any new input forks. A seek replays from the nearest checkpoint.
  */
 export class Chronicle {
-  /** Called with the shard of this thread whenever it is another one: whoever watches it attaches again. */
+  /** Called whenever this thread's shard is replaced, so that observers can attach to the new one. */
   onWorld: (local: LocalShard) => void = () => {}
   readonly #branches: Branches
   readonly #moments = new Moments()
   #engine: Engine
   #branch: number
   #lastMoment = 0
-  /** The events handled when it was last looked whether a moment is worth keeping. */
+  /** The event count at the last check for whether to take a checkpoint. */
   #looked = 0
 
   private constructor(engine: Engine, branches: Branches, branch: number) {
@@ -40,7 +40,10 @@ export class Chronicle {
     this.#branch = branch
   }
 
-  /** A world at time 0, with an empty branch or with those that were saved (parents before their children). `meter` tells what running costs. */
+  /**
+   * Opens a world at time 0, with an empty branch or the saved ones (parents before children). `meter` measures the
+   * cost of running.
+   */
   static async open(
     shards: readonly Shard[],
     spread: Spread,
@@ -64,7 +67,7 @@ export class Chronicle {
     return this.branch.end
   }
 
-  /** Whether more is known of this branch than has happened. */
+  /** Whether the current time is in the past: the branch has run further or has inputs still to replay. */
   get isHistory(): boolean {
     return this.now < this.end || this.#engine.coming !== undefined
   }
@@ -77,7 +80,7 @@ export class Chronicle {
     return this.#branches.all
   }
 
-  /** Whether no further branch may begin. */
+  /** Whether the limit on branches has been reached. */
   get isFull(): boolean {
     return this.#branches.isFull
   }
@@ -86,27 +89,29 @@ export class Chronicle {
     return this.#engine.eventsHandled
   }
 
-  /** What it was given up to the moment that is shown. */
+  /** The inputs received up to the current time. */
   get given(): readonly Input[] {
     return this.#engine.inputs
   }
 
-  /** When the next thing happens. */
+  /** The time of the next event or replayed input. */
   get nextAt(): Micros {
     return Math.min(this.#engine.nextAt, this.#engine.coming?.at ?? Infinity) as Micros
   }
 
-  /** How many moments are kept. */
+  /** The number of checkpoints. */
   get kept(): number {
     return this.#moments.size
   }
 
-  /** The shard of this thread. */
+  /** The shard that runs in this thread. */
   get local(): LocalShard {
     return localOf(this.#engine)
   }
 
-  /** Runs one window towards `until` (inclusive), of at most about `eventsMax` events; false where it is there. */
+  /**
+   * Runs one window of about `eventsMax` events at most towards `until` (inclusive). Returns false once it has arrived.
+   */
   async advance(until: Micros, eventsMax: number): Promise<boolean> {
     const more = await this.#engine.advance(until, eventsMax)
     await this.#noted()
@@ -119,7 +124,10 @@ export class Chronicle {
     await this.#noted()
   }
 
-  /** Takes an input from the outside, right after now: on a branch of its own where this is history, which must not be full then. */
+  /**
+   * Submits an external input, right after the current time. In the past this forks, so the branch limit must not have
+   * been reached.
+   */
   input(to: ActorId, body: Body): Input {
     if (this.isHistory) this.fork()
     const input = this.#engine.input(to, body)
@@ -128,8 +136,8 @@ export class Chronicle {
   }
 
   /**
-   * Shows another moment of this branch or of another one, at most its end, which is run there where that has not been done yet. Nothing changes,
-   * and it gives false, where `goesOn` says on the way that it is not wanted any more.
+   * Moves to another time on this or another branch, no later than its end, replaying as needed.
+   * If `shouldContinue` returns false on the way, nothing changes and the result is false.
    */
   async seek(
     at: Micros,
@@ -138,7 +146,7 @@ export class Chronicle {
   ): Promise<boolean> {
     const target = this.#branches.get(branch)
     const goal = Math.min(at, target.end) as Micros
-    // The end of a branch is there again at once, and on the way forward nothing is run twice.
+    // Checkpoint here, so that returning to the branch's end is instant and seeking forward replays nothing twice.
     if (!this.isHistory || (branch === this.#branch && goal >= this.now)) await this.#keep(this.#engine)
     const engine = await this.#fork(target, goal)
     const reached = await this.#reach(engine, goal, async () => {
@@ -150,13 +158,13 @@ export class Chronicle {
     this.#engine.close()
     this.#engine = engine
     this.#branch = branch
-    // What programs printed on the way was printed before.
+    // Discard terminal output from the replay: it has been shown before.
     this.local.kernel.takeOutputs()
     this.onWorld(this.local)
     return true
   }
 
-  /** Begins a branch at this moment, in which what came after has not happened; the world as it stands is its end. */
+  /** Starts a branch at the current time, without the later inputs. The current state becomes its end. */
   fork(name?: string): Branch {
     const branch = this.#branches.fork(this.branch, this.#engine.inputs, this.now, name)
     this.#branch = branch.id
@@ -168,7 +176,7 @@ export class Chronicle {
     this.#branches.rename(id, name)
   }
 
-  /** Forgets a branch that is not the one that is shown. */
+  /** Deletes a branch other than the current one. */
   async remove(id: number): Promise<void> {
     assert(id !== this.#branch, "the branch that is shown stays")
     this.#branches.remove(id)
@@ -176,8 +184,10 @@ export class Chronicle {
   }
 
   /**
-   * A second world in the same workers, at that moment of a branch or beyond its end; run further, it is given what the branch was given.
-   * Nothing here changes. Whoever asked closes it. `turn` lets others have their turn on the way: it may be long.
+   * Creates a scratch world in the same workers, at a time on a branch or beyond its end. Running it further replays
+   * the branch's inputs.
+   * The current world is unaffected, and the caller must close the result. `yieldToTasks` is called regularly, since
+   * the replay may be long.
    */
   async scratch(branch: number, at: Micros, turn: () => Promise<void>): Promise<Engine> {
     const engine = await this.#fork(this.#branches.get(branch), at)
@@ -185,7 +195,7 @@ export class Chronicle {
     return engine
   }
 
-  /** Keeps where a second world stands, so that others can be forked from it; whoever asked has them forget it. */
+  /** Takes a checkpoint of a scratch world, so that others can fork from it. The caller must discard it. */
   keepAside(engine: Engine): Promise<Moment> {
     return engine.keep(this.#lastMoment++)
   }
@@ -214,7 +224,7 @@ export class Chronicle {
     return this.#engine.chain()
   }
 
-  /** Lets go of the shards in other workers. */
+  /** Releases the shards in other workers. */
   close(): void {
     this.#engine.close()
   }
@@ -229,7 +239,7 @@ export class Chronicle {
     return this.#engine.fork(moment, branch.inputs)
   }
 
-  /** Runs there; false, and closed, where that is not wanted any more. */
+  /** Runs a world until `at`. If cancelled, closes it and returns false. */
   async #reach(engine: Engine, at: Micros, goesOn: () => boolean | Promise<boolean>): Promise<boolean> {
     let asked = engine.eventsHandled
     try {
@@ -267,7 +277,7 @@ export class Chronicle {
   }
 }
 
-/** A world's shard in this thread. */
+/** The shard of a world that runs in this thread. */
 export function localOf({ shards: [local] }: Engine): LocalShard {
   assert(local instanceof LocalShard, "a world's first shard lives in this thread")
   return local

@@ -54,7 +54,7 @@ const problem = async (link: string): Promise<string> => {
   return read.ok ? "" : read.error
 }
 
-it("holds what a friend needs to see the same moment: one branch, up to there", async () => {
+it("encodes only the current branch, up to the current time", async () => {
   const read = await decodeLink(`https://example.org/any/where#${await made()}`)
   const branch = { id: 1, name: "main", forkedAt: 0, shared: 0, inputs: [crash(1, 10), crash(2, 16)], end: seconds(4) }
   expect(read).toEqual({
@@ -71,7 +71,7 @@ it.each([" ", "\r", "\r\n", ".", ").", "%20", ">"])("opens when followed by %j",
   expect(await decodeLink(link + end)).toEqual({ ...(await decodeLink(link)), ok: true })
 })
 
-it("is not made where no browser or chat would carry it", async () => {
+it("refuses to create a link that is too long for browsers and chats", async () => {
   const line = (number: number): Saved["branches"][number]["inputs"][number] => ({
     at: micros(number),
     number,
@@ -92,28 +92,32 @@ it.each<[string, string, string]>([
   ["nothing", "", "this is not an Orrery cluster link"],
   ["another page's fragment", "#section-2", "this is not an Orrery cluster link"],
   ["another version", "#orrery9.AAAA", "the link uses another version of the link format"],
-  ["letters that no link has", "#orrery1.%3Cscript%3E", "contains invalid characters"],
+  ["invalid characters", "#orrery1.%3Cscript%3E", "contains invalid characters"],
   ["random bytes", "#orrery1.q83vASNFZ4mrze8BI0VniavN7wEjRWeJ", "damaged or incomplete"],
   ["ten megabytes", `#orrery1.${"A".repeat(10_000_000)}`, "more than 200000 characters"],
-  ["a bomb", folded("1".repeat(50_000_000)), "exceeds the size limit"],
+  ["a decompression bomb", folded("1".repeat(50_000_000)), "exceeds the size limit"],
   ["deep nesting", folded(`${"[".repeat(1_000_000)}${"]".repeat(1_000_000)}`), "the link contains no cluster"],
   [
     "a deep topology",
     folded(`{"t":{"nodes":${"[".repeat(100_000)}${"]".repeat(100_000)}},"i":[],"n":1,"e":"e","s":1,"o":0}`),
     "nested too deeply",
   ],
-  ["script for a number", folded({ i: [], n: "<script>", e: "e", s: 1, o: 0, t: {} }), "now: must be a whole number"],
   [
-    "an input that is none",
+    "a script in place of a number",
+    folded({ i: [], n: "<script>", e: "e", s: 1, o: 0, t: {} }),
+    "now: must be a whole number",
+  ],
+  [
+    "a malformed input",
     folded({ i: [[1, 0, "<script>"]], n: 5, e: "e", s: 1, o: 0, t: {} }),
     "inputs[0].body.type: is not a known input type",
   ],
-  ["rows that are none", folded({ i: [7], n: 5, e: "e", s: 1, o: 0, t: {} }), "inputs[0].at: must be a whole number"],
-])("refuses %s in words", async (_, link, words) => {
+  ["malformed rows", folded({ i: [7], n: 5, e: "e", s: 1, o: 0, t: {} }), "inputs[0].at: must be a whole number"],
+])("rejects %s with a readable message", async (_, link, words) => {
   expect(await problem(link)).toContain(words)
 })
 
-it("refuses a link of which letters are missing or changed, or reads what it says, and never throws", async () => {
+it("rejects or decodes a corrupted link, and never throws", async () => {
   const link = await made()
   await fc.assert(
     fc.asyncProperty(

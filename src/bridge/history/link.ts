@@ -5,23 +5,23 @@ import { readSaved } from "../../cluster/recording/read.ts"
 import { writeSaved } from "../../cluster/recording/write.ts"
 import type { Saved } from "../../sim/recording.ts"
 
-/** What a link holds: one branch of a world up to a moment, and what its sender looked at. */
+/** The contents of a link: one branch of a world up to a point in time, and the sender's view settings. */
 export interface Linked {
   readonly saved: Saved
-  /** What the page makes of it is the page's matter: it is handed over as it came, bounded. */
+  /** Opaque to the engine, which only limits its size and passes it to the page. */
   readonly view: JsonObject
 }
 
-/** How a link of this version begins, after the "#". */
+/** The start of a link in this format version, after the "#". */
 const prefix = "orrery2."
-/** The longest link that is made: what chats and browsers carry. Longer recordings go into a file. */
+/** The longest link that is created, so that chats and browsers can carry it. Longer recordings need a file. */
 const linkCharactersMax = 16_000
-/** The longest that is read, and the most that it may unfold to. */
+/** The longest link that is read, and its largest decompressed size. */
 const readCharactersMax = 200_000
 const unfoldedMax = 8_000_000
 const viewCharactersMax = 2_000
 
-/** The fragment of a link to the moment at which `saved` was left: what was given after it, and other branches, stay at home. */
+/** Encodes a URL fragment that opens `saved` at its current time. Later inputs and other branches are left out. */
 export async function encodeLink({ saved, view }: Linked): Promise<Result<string>> {
   const stored = writeSaved(saved)
   const { engine, seed, epochMicros, topology, now, hash, outcomes } = stored
@@ -52,7 +52,7 @@ export async function encodeLink({ saved, view }: Linked): Promise<Result<string
     : success(link)
 }
 
-/** What a fragment holds; or why it can't be opened. Takes any text. */
+/** Decodes a URL fragment, or returns why it cannot be opened. Accepts any text. */
 export async function decodeLink(fragment: string): Promise<Result<Linked>> {
   const text = payloadOf(fragment)
   const version = /^orrery([12])\./.exec(text)?.[1]
@@ -125,7 +125,7 @@ function unpack(value: Json, version: number): Result<Linked> {
 
 class TooMuch extends Error {}
 
-/** All that comes out of a stream, as long as it is not more than `bytesMax`: what unfolds to too much is not unfolded any further. */
+/** Pipes bytes through a stream and collects the output. Stops and throws once it exceeds `bytesMax`. */
 async function through(
   bytes: Uint8Array<ArrayBuffer>,
   stream: CompressionStream | DecompressionStream,

@@ -5,7 +5,7 @@ import { decodeLink, type Linked } from "./link.ts"
 import type { Saved } from "../../sim/recording.ts"
 import type { Source } from "../../protocol/time.ts"
 
-/** What a source holds; or why it can't be opened, in words. */
+/** Reads a saved session, file or link, or returns a message that explains why it cannot be opened. */
 export async function readSource(source: Source): Promise<Result<Linked>> {
   switch (source.type) {
     case "saved":

@@ -9,18 +9,18 @@ import { Page } from "../fixtures/page.ts"
 import type { PlayInput, PlayView } from "../../protocol/scenario.ts"
 import type { Line } from "../../protocol/protocol.ts"
 
-/** The last that the page was told of the play. */
+/** The latest scenario run that the page received. */
 const playOf = ({ answers }: Page): PlayView | null | undefined =>
   answers.flatMap((answer) => (answer.type === "frame" && answer.play !== undefined ? [answer.play] : [])).at(-1)
 
-/** The lines that the page shows: told anew where an earlier one has come to them. */
+/** The event lines that the page shows, taking resets into account. */
 const linesOf = ({ answers }: Page): readonly Line[] =>
   answers.reduce<readonly Line[]>(
     (lines, answer) => (answer.type === "frame" ? [...(answer.retold ? [] : lines), ...answer.lines] : lines),
     [],
   )
 
-/** A frame holds so many lines. */
+/** Requests frames until no lines are left, since each frame holds only a limited number. */
 async function tellAll(page: Page): Promise<void> {
   while ((await page.frame()).lines.length > 0);
 }
@@ -30,7 +30,7 @@ async function until(page: Page, when: string): Promise<void> {
   for (let i = 0; i < 500 && page.last("reached") === undefined; i++) await page.frame()
 }
 
-it("a play is told as it goes, runs to where an expression holds, and is part of the recording with all that it causes", async () => {
+it("a scenario run is reported as it progresses, runs until an expression is true, and replays from the recording", async () => {
   const page = await new Page().boot(1)
   page.order({ type: "play", input: { type: "play/start", script: outage } })
   await until(page, "node(victim).ready == 'Unknown'")
@@ -73,7 +73,7 @@ it("a play is told as it goes, runs to where an expression holds, and is part of
   expect("error" in again ? again.error : again.hash()).toBe(hash)
 })
 
-it("a script that is wrong is refused by the name of its field, and nothing is played", async () => {
+it("an invalid script is refused with the field's name, and nothing runs", async () => {
   const page = await new Page().boot(1)
   page.order({
     type: "play",
@@ -90,10 +90,10 @@ it("a script that is wrong is refused by the name of its field, and nothing is p
 const [crash, ...rest] = outage["timeline"] as readonly JsonObject[]
 
 it.each<readonly [who: string, start: Extract<PlayInput, { type: "play/start" }>]>([
-  ["its script", { type: "play/start", script: { ...outage, timeline: [{ ...crash, reveal: "Never" }, ...rest] } }],
-  ["whoever plays it", { type: "play/start", script: outage, hides: true }],
+  ["the script", { type: "play/start", script: { ...outage, timeline: [{ ...crash, reveal: "Never" }, ...rest] } }],
+  ["the player", { type: "play/start", script: outage, hides: true }],
 ])(
-  "what a play hides because %s wants it is told by nothing: not by a line, not by why; once it is revealed both tell it, in its place",
+  'a fault that %s hides appears in neither the event log nor "why" until revealed, and then at its original time',
   async (_, start) => {
     const page = await new Page().boot(1)
     page.order({ type: "play", input: start })

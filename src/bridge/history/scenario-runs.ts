@@ -16,20 +16,23 @@ import type { Evaluated, PlayInput, PlayOrder, Reached } from "../../protocol/sc
 const directorIn = (kernel: Kernel): DirectorState | undefined =>
   kernel.overlook("director")[0] as DirectorState | undefined
 
-/** What an expression gives in a world as it stands. */
+/** Evaluates an expression in the world's current state. */
 const askIn = (kernel: Kernel, text: string): Asked => ask(text, directorIn(kernel), sightOfKernel(kernel))
 
 type Awaited = Omit<Reached, "holds"> & { holds: boolean }
 
-/** What the page asks of plays, and what it was told of the one that goes on. `kernel` gives the world as it stands. */
+/**
+ * Handles the page's requests about scenario runs, and tracks what it was sent of the current one. `kernel` returns the
+ * current world.
+ */
 export class Playbill {
   readonly #kernel: () => Kernel
   #told: PlayView | undefined
-  /** What the audience has seen of each play, by its name. */
+  /** How much of each run has been revealed to the player, by run key. */
   readonly #known = new Map<string, Curtain>()
-  /** What the page waits for, and whether it has come true. */
+  /** The pending `until` request, and whether its expression is true. */
   #awaited: Awaited | undefined
-  /** When time was to stop last, of which play, as far as it was obeyed. */
+  /** The run and time of the last pause request that was honored. */
   #paused = ""
 
   constructor(kernel: () => Kernel) {
@@ -40,7 +43,7 @@ export class Playbill {
     return { type: "evaluated", id, values: expressions.map((text) => askIn(this.#kernel(), text)) }
   }
 
-  /** Begins to wait for an expression: gives the look whether it holds, where it can and does not yet. */
+  /** Starts waiting for an expression. Returns a function that tests it, or undefined if it is already true. */
   expect({ id, when }: Extract<PlayOrder, { readonly type: "until" }>): (() => boolean) | undefined {
     const awaited: Awaited = { type: "reached", id, holds: false }
     const look = (): boolean => {
@@ -52,14 +55,17 @@ export class Playbill {
     return look() ? undefined : look
   }
 
-  /** What was waited for, once nothing runs towards it any more. */
+  /** Takes the result of the `until` request. Call it once the run towards it has ended. */
   reached(): Reached | undefined {
     const reached = this.#awaited
     this.#awaited = undefined
     return reached
   }
 
-  /** The play at the moment that is shown, as far as the audience may know: who has seen its end may look back with open eyes. */
+  /**
+   * The scenario run at the current time, without what is still hidden. Once revealed, it stays revealed after a
+   * rewind.
+   */
   get view(): PlayView | undefined {
     const kernel = this.#kernel()
     const state = directorIn(kernel)
@@ -69,12 +75,12 @@ export class Playbill {
     return view
   }
 
-  /** Lifts the curtain without a trace in history: for who looks back. */
+  /** Reveals hidden faults without recording an input, for a player who is viewing the past. */
   lift(): void {
     this.#known.set(nameOf(directorIn(this.#kernel())), "lifted")
   }
 
-  /** The play, where it is not as it was told; null where there is none any more. */
+  /** Returns the scenario run if it changed since it was last sent, or null if there no longer is one. */
   take(): PlayView | null | undefined {
     const { view } = this
     if (view === this.#told || (view && this.#told && equalJson(asJson(view), asJson(this.#told)))) return undefined
@@ -82,12 +88,12 @@ export class Playbill {
     return view ?? null
   }
 
-  /** What it has done and may be known. */
+  /** The event lines for the run's visible steps. */
   linesOf(play: PlayView): readonly Told[] {
     return linesOfPlay(play)
   }
 
-  /** Whether the play has asked for time to stand still since the last look. */
+  /** Whether the scenario has requested a pause since the last call. */
   pauses(): boolean {
     const performance = directorIn(this.#kernel())?.performance
     const paused = performance?.pausedAt === undefined ? "" : `${performance.number}/${performance.pausedAt}`
@@ -102,7 +108,7 @@ const nameOf = (state: DirectorState | undefined): string =>
 
 const asJson = (view: PlayView): Json => view as unknown as Json
 
-/** The input that tells the director something; or why it would not be taken. */
+/** Validates an input and addresses it to the scenario runner, or returns why it is refused. */
 export function inputOfPlay(
   input: PlayInput,
   topology: Topology,

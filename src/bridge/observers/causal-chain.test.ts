@@ -9,7 +9,9 @@ const flight = (sentAt: number, arrivesAt: number, within = false, lane = `${sen
   lane,
 })
 
-/** Plays a chain given by its events: timers by their time, flights by both ends. Says in how much wall time it came to each moment. */
+/**
+ * Plays a causal chain of timers (given as times) and messages. Returns the wall time at which each event was reached.
+ */
 function play(
   events: readonly (number | Flight)[],
   speed = 1,
@@ -40,12 +42,12 @@ function play(
 }
 
 describe("following", () => {
-  it("gives a hop between machines its 350 ms, however short it is, and one within a machine its 80", () => {
+  it("takes 350 ms for a hop between machines, however short, and 80 ms for one within a machine", () => {
     expect(play([flight(0, 1_000)]).moments).toEqual([[1_000, 350]])
     expect(play([flight(0, 20, true)]).moments).toEqual([[20, 80]])
   })
 
-  it("gives each of several hops that overlap its time", () => {
+  it("gives each of several overlapping hops its full time", () => {
     const { moments } = play([flight(0, 1_000), flight(100, 120, true), flight(900, 1_900)])
     const at = (moment: number): number => moments.find(([when]) => when === moment)?.[1] ?? 0
     expect(at(120)).toBeGreaterThanOrEqual(80)
@@ -53,7 +55,7 @@ describe("following", () => {
     expect(at(1_900)).toBeGreaterThanOrEqual(at(1_000) + 300)
   })
 
-  it("gives a message that it has shown before an eighth, from whichever machine it comes", () => {
+  it("takes an eighth of the time for a kind of message already shown, from any machine", () => {
     const { moments } = play([
       flight(0, 1_000, false, "report"),
       flight(1_000, 2_000, false, "report"),
@@ -62,12 +64,12 @@ describe("following", () => {
     expect(moments.map(([, wall], i) => wall - (moments[i - 1]?.[1] ?? 0))).toEqual([350, 44, 350])
   })
 
-  it("lets equal messages that are on their way together go by as one and a little", () => {
+  it("takes barely longer for several equal concurrent messages than for one", () => {
     const { moments } = play([0, 10, 20, 30].map((sentAt) => flight(sentAt, sentAt + 1_000, false, "bind")))
     expect(moments.at(-1)?.[1]).toBeLessThan(350 + 10)
   })
 
-  it("hurries a long story, without a jump", () => {
+  it("speeds up a long chain smoothly", () => {
     const events = Array.from({ length: 200 }, (_, i) => flight(i * 1_000, (i + 1) * 1_000))
     const { moments, ended } = play(events, 1)
     const hops = moments.map(([, wall], i) => wall - (moments[i - 1]?.[1] ?? 0))
@@ -76,7 +78,7 @@ describe("following", () => {
     for (const [i, hop] of hops.entries()) expect(hop).toBeGreaterThan((hops[i - 1] ?? 0) * 0.7 - 2)
   })
 
-  it("jumps waits: what takes half a millisecond at once, and half a minute in a third of a second", () => {
+  it("compresses waits: half a millisecond passes at once, and half a minute in a third of a second", () => {
     expect(play([500]).ended).toBe(1)
     expect(play([millis(100)]).ended).toBe(100)
     expect(play([seconds(29)]).ended).toBe(350)
@@ -87,11 +89,11 @@ describe("following", () => {
     expect(play(retries).moments.at(-1)?.[0]).toBe(seconds(60))
   })
 
-  it("is never faster than the learner wants it while something is on its way", () => {
+  it("never exceeds the learner's speed while a message is in flight", () => {
     expect(play([flight(0, 1_000)], 0.001).moments).toEqual([[1_000, 1_000]])
   })
 
-  it("ends when the chain is quiet, when it waits for long, and after 15 seconds", () => {
+  it("ends when the chain has no more events, at a long wait, or after 15 seconds", () => {
     expect(play([])).toEqual({ moments: [], ended: 0 })
     expect(play([millis(10), seconds(50)]).moments).toEqual([[10_000, 10]])
     const forever = Array.from({ length: 1_000 }, (_, i) => flight(i * 1_000, (i + 1) * 1_000))

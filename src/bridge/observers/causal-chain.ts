@@ -1,42 +1,47 @@
 import { never, type Micros } from "../../base/time.ts"
 
-/** What is still to come of what the learner did. */
+/** The pending effects of the learner's last action. */
 export interface Chain {
-  /** When its next event happens; `never` where it is quiet. */
+  /** The time of its next event, or `never` if there is none. */
   readonly at: Micros
-  /** Its messages on their way: of each lane that which was sent first. */
+  /** Its in-flight messages: the earliest of each lane. */
   readonly flights: readonly Flight[]
 }
 
-/** A message that is on its way. */
+/** An in-flight message. */
 export interface Flight {
   readonly sentAt: Micros
   readonly arrivesAt: Micros
-  /** Between processes of one machine. */
+  /** Whether both processes are on the same machine. */
   readonly within: boolean
-  /** Who says what sort of thing to whom, whichever machine they are on: "kubelet kube-apiserver request patch pods/status". */
+  /**
+   * Sender, receiver and kind of message, regardless of machine: "kubelet kube-apiserver request patch pods/status".
+   */
   readonly lane: string
 }
 
-/** So long a hop between machines takes, at least, in wall time. */
+/** The least wall time for a hop between machines. */
 const hopMillis = 350
-/** Hops within a machine are a hundred for one command, each a fiftieth as long: long enough to see their order. */
+/**
+ * One command causes about a hundred hops within a machine, each a fiftieth as long. This is just enough to see their
+ * order.
+ */
 const innerHopMillis = 80
-/** Who has seen one message of a lane knows the next ones: they take so much less time. Equal Pods are told once and a little. */
+/** After the first message of a lane, the others play this many times faster, so identical Pods add little time. */
 const repeatShare = 8
-/** After so long everything goes faster and faster: twice as fast after each further {@link hasteMillis}. */
+/** After this wall time, playback accelerates: its speed doubles every {@link doublingMillis}. */
 const calmMillis = 10_000
 const hasteMillis = 1_000
-/** A wait goes by as it is, but in no more wall time than this. */
+/** A wait plays in real time, but takes no more wall time than this. */
 const waitMillisMax = 350
-/** Who waits longer (a back-off, a deadline, a toleration) is not waited for. */
+/** A longer wait (a back-off, a deadline, a toleration) ends slow motion. */
 const waitMax = 30_000_000
 /** Slow motion ends after this much wall time, however large the action and however long controllers retry. */
 const followMillisMax = 15_000
 /** It also ends after this much simulated time, or a controller that retries forever would skip many minutes. */
 const followedMax = 60_000_000
 
-/** Of each lane the message that was sent first. */
+/** The earliest message of each lane. */
 export function leadersOf(flights: Iterable<Flight>): readonly Flight[] {
   const leaders = new Map<string, Flight>()
   for (const flight of flights) {
@@ -47,25 +52,27 @@ export function leadersOf(flights: Iterable<Flight>): readonly Flight[] {
 }
 
 /**
- * Shows time by the hops of one chain of causes: the first message of each sort takes as long as an eye needs, its like go by faster, and
- * what lies between is jumped. A story that is long hurries. It ends when the chain is quiet, or waits for long, or after a minute.
+ * Paces slow motion along one causal chain. The first message of each kind is slow enough to see, repeats are faster,
+ * and waits are compressed.
+ * A long chain accelerates. Following ends when the chain has no more events, at a long wait, or after a simulated
+ * minute.
  */
 export class Follower {
   readonly #since: number
-  /** Never faster than this while a message is on its way, in model microseconds per wall millisecond. */
+  /** The top speed while a message is in flight, in simulated microseconds per wall millisecond. */
   readonly #paceMax: number
   /** When the first message of each lane was sent. */
   readonly #seen = new Map<string, Micros>()
   #start: Micros | undefined
   #leg: { readonly key: string; readonly wallMillis: number; readonly from: Micros; readonly pace: number } | undefined
 
-  /** `speed`: what the learner has chosen, in model seconds per wall second. */
+  /** `speed` is the learner's chosen speed, in simulated seconds per wall second. */
   constructor(wallMillis: number, speed: number) {
     this.#since = wallMillis
     this.#paceMax = speed * 1000
   }
 
-  /** Where model time should be, and how fast it goes by; undefined where there is nothing more to follow. */
+  /** Returns the simulated time to run to and the current pace, or undefined if there is nothing more to follow. */
   next(chain: Chain, wallMillis: number, now: Micros): { readonly until: Micros; readonly pace: number } | undefined {
     if (chain.at === never || chain.at - now > waitMax || wallMillis - this.#since > followMillisMax) return undefined
     this.#start ??= now
@@ -89,7 +96,7 @@ export class Follower {
   }
 }
 
-/** How much faster everything goes after so long: 1 at first, then doubling, without a jump. */
+/** The speed-up after this much wall time: 1 at first, then doubling continuously. */
 function hasteAfter(millis: number): number {
   let haste = 1
   let late = (millis - calmMillis) / hasteMillis

@@ -7,7 +7,7 @@ import { World } from "../../sim/world.ts"
 import { Laptop } from "../../testing/laptop.ts"
 import { viewHosts } from "./host-view.ts"
 
-it("never shows two leaders: a scheduler that is frozen leads no more, and another one does when its Lease has run out", () => {
+it("never shows two leaders: a hung scheduler stops leading, and another takes over when its Lease expires", () => {
   const laptop = new Laptop({ controlPlanes: 2, nodes: 0 })
   const leaders = (): readonly string[] => {
     const [kernel] = laptop.world.kernels
@@ -25,7 +25,7 @@ it("never shows two leaders: a scheduler that is frozen leads no more, and anoth
   expect(leaders()).toEqual(["control-plane-1", "control-plane-2"].filter((name) => name !== first))
 })
 
-it("says of the last member of a store that it has no leader, until another one is back", () => {
+it("marks the last running etcd member as leaderless until another returns", () => {
   const laptop = new Laptop({ controlPlanes: 3, etcd: 3, nodes: 0 })
   const leaderless = (): readonly string[] => {
     const [kernel] = laptop.world.kernels
@@ -45,7 +45,7 @@ it("says of the last member of a store that it has no leader, until another one 
   expect(leaderless()).toEqual([])
 })
 
-it("tells a kubelet that has not begun from one that has ended", () => {
+it("distinguishes a kubelet that has not started from one that has exited", () => {
   const world = new World(openCluster(defaultTopology, { epochMicros: 0, shards: 1 }).setup)
   const [kernel] = world.kernels
   const kubelet = (): string | undefined =>

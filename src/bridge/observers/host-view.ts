@@ -16,12 +16,12 @@ import { viewCloudVolumes } from "./cloud-volume-view.ts"
 import { viewLoadBalancers } from "./load-balancer-view.ts"
 import { errorOf } from "../../cluster/process-errors.ts"
 
-/** The machines that a kernel runs, as they are: what an owner would see who stands beside them. */
+/** The real state of the machines that a kernel runs, regardless of what the cluster reports. */
 export function viewHosts(kernel: Kernel): HostView[] {
   return kernel.hosts.filter(({ id, removed }) => kernel.owns(id) && !removed).map((host) => viewHost(kernel, host))
 }
 
-/** One machine, as it really is. */
+/** The real state of one machine. */
 export function viewHost(kernel: Kernel, host: Host): HostView {
   const { name, facts } = host.spec
   const text = (key: string): string => (typeof facts[key] === "string" ? facts[key] : "")
@@ -53,7 +53,7 @@ function isShown(host: Host, name: string): boolean {
   return isInstalled(host, name) && (isUsed || !host.stopped.includes(name))
 }
 
-/** Those of the cluster's own parts that run there in containers just now. */
+/** The cluster components that currently run in containers on this host. */
 const containedIn = (host: Host): readonly ProcessView[] =>
   containedOn(host.spec).flatMap((name) =>
     host.actors.some((actor) => actor?.name === name && actor.condition !== "ended")
@@ -81,7 +81,7 @@ function viewStanding(host: Host, name: string): ProcessView {
           : "ended"
   const { leads, config, election } = (actor?.state ?? {}) as Partial<Candidate>
   const standing = actor?.program === "etcd" ? standingInStore(actor.state) : undefined
-  // One that is frozen still believes so; its Lease runs out all the same.
+  // A hung process still considers itself the leader, but its Lease expires anyway.
   const works = condition === "running" && host.condition === "up"
   const etcdAddress = actor?.program === "kube-apiserver" ? etcdAddressOf(actor.state) : undefined
   if (etcdAddress !== undefined && !host.spec.kept?.some((each) => each.name === "etcd"))
@@ -98,11 +98,11 @@ function viewStanding(host: Host, name: string): ProcessView {
     : { name, condition }
 }
 
-/** A machine that is new has not got to it yet. */
+/** Whether a unit has yet to start for the first time on a new machine. */
 const isToCome = ({ spec, actors }: Host, name: string): boolean =>
   spec.units.some((unit) => unit.name === name) && !actors.some((actor) => actor?.name === name)
 
-/** Init was told to leave it stopped, or the file on which it depends was moved away. */
+/** Whether the unit was stopped, or its static Pod manifest was moved away. */
 function isStopped({ spec, stopped, disk }: Host, name: string): boolean {
   const kept = spec.kept?.find((each) => each.name === name)
   return kept ? disk.view.get(kept.file) === undefined : stopped.includes(name)

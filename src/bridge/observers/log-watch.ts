@@ -1,28 +1,28 @@
 import { containerLog } from "../../containers/log-lines.ts"
 import type { Kernel } from "../../sim/kernel.ts"
 
-/** A container whose lines somebody wants to read: its key as it is watched ("logs/default/web-5d7f-x2k/nginx"), and where it is. */
+/** A container whose log is watched: its watch key ("logs/default/web-5d7f-x2k/nginx") and its location. */
 export interface LogWanted {
   readonly key: string
-  /** The name of the Pod's node, which is its host's. */
+  /** The name of the Pod's node, which is also the host's name. */
   readonly host: string
   readonly uid: string
   readonly container: string
 }
 
-/** The newest lines of a container. */
+/** The newest lines of a container's log. */
 export interface LogLines {
   readonly key: string
   readonly lines: readonly string[]
 }
 
-/** The most lines that are told, and the most characters: the newest. */
+/** Limits on the lines and characters sent. The newest are kept. */
 const linesMax = 500
 const charactersMax = 32_000
 
 export const logPrefix = "logs/"
 
-/** What containers on a kernel's hosts wrote: told when it is not what was told last. */
+/** Reports the logs of containers on a kernel's hosts whenever they change. */
 export class LogWatch {
   readonly #kernel: Kernel
   #told = new Map<string, string>()

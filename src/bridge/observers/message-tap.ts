@@ -10,9 +10,12 @@ import { hostOf, slotOf, type ActorId, type Body, type Event } from "../../sim/t
 import type { Hop } from "../../protocol/protocol.ts"
 import { labelOf } from "./message-label.ts"
 
-/** The most hops that are told of one frame: more can't be drawn. */
+/** The most hops in one frame. More cannot be drawn. */
 const hopsMax = 300
-/** Of them requests of users and their answers: at any rate the others are told, too. Failures count apart, and are told before. */
+/**
+ * Separate limits for user requests and responses, and for their failures, so that heavy traffic hides neither failures
+ * nor other hops.
+ */
 const exchangesMax = 120
 const failuresMax = 60
 const lostMicros = 1_000
@@ -21,7 +24,7 @@ const lostMicros = 1_000
 export const isMessage = (event: Event): event is Event & { readonly body: Packet | Datagram } =>
   event.from !== 0 && (isPacket(event.body) || isDatagram(event.body))
 
-/** An answer to a request over the network, or that it failed. */
+/** A response to a request over the network, or its failure. */
 interface Answer extends Body {
   readonly passed: Passed
   readonly result?: { readonly status?: number }
@@ -30,7 +33,7 @@ interface Answer extends Body {
 
 const isAnswer = (body: Body): body is Answer => "passed" in body
 
-/** Listens to a kernel's messages between processes, for the picture. What it misses is only not drawn. */
+/** Collects a kernel's messages between processes for the diagram. A message that it misses is simply not drawn. */
 export class Tap {
   readonly #kernel: Kernel
   #hops: Hop[] = []
@@ -48,7 +51,7 @@ export class Tap {
     this.#add(body.source, to, body, { id: from * 2 ** 32 + seq, sentAt: now, arrivesAt: at, followed, lost: false })
   }
 
-  /** A message that gets half the way: drawn as long as a hop usually takes. */
+  /** Records a lost message. It is drawn going half way, in the time of a typical hop. */
   lost(from: ActorId, to: ActorId, body: Body, now: Micros): void {
     if (isExchange(body))
       this.#addExchange(hostOf(from), hostOf(to), body, {
@@ -88,7 +91,7 @@ export class Tap {
     })
   }
 
-  /** Requests over the network, from host to host, and what comes back. */
+  /** Records host-to-host network requests and their responses. */
   #exchanged({ at, from, seq, to, body, followed }: Event, now: Micros): void {
     if (from === 0 || !(isExchange(body) || isAnswer(body))) return
     this.#addExchange(from, hostOf(to), body, {
@@ -123,7 +126,7 @@ export class Tap {
     })
   }
 
-  /** Who says what sort of thing to whom, whichever machine they are on. */
+  /** A message's sender, receiver and kind, regardless of machine. */
   laneOf({ to, body }: Event & { readonly body: Packet | Datagram }): string {
     return `${this.#processName(body.source)} ${this.#processName(to)} ${isPacket(body) ? sortOf(body.frame) : "datagram"}`
   }
@@ -147,8 +150,9 @@ export class Tap {
 
   #processName(actor: ActorId): string {
     const host = this.#kernel.hosts[hostOf(actor) - 1]
-    // Of a host that runs in another shard only the units are known: they were started in their order. What others keep running there
-    // has no number of its own; of that, only the API server is spoken to from other hosts.
+    // For a host in another shard, only the units are known; their slots follow their start order. Static Pods have no
+    // fixed slot,
+    // but the API server is the only one that other hosts talk to.
     const kept = host?.spec.kept?.find(({ name }) => name === "kube-apiserver")
     return slotOf(actor) === 0
       ? ""
@@ -171,7 +175,7 @@ function kindOf(frame: NetFrame): string {
   }
 }
 
-/** What sort of thing a frame says: of a request also what is to be done to which resource. */
+/** A frame's kind. For a request, this is its verb and resource. */
 function sortOf(frame: NetFrame): string {
   if (frame.type !== "request") return kindOf(frame)
   const { method, path } = frame.payload as Partial<HttpRequest>
@@ -180,7 +184,7 @@ function sortOf(frame: NetFrame): string {
   return resource === "" ? `${verb} ${all}` : `${verb} ${resource}/${subresource}`
 }
 
-/** A Lease on its way, to be written or as it was written; or the word of etcd's leader that it leads, and what is said to that. */
+/** Whether a frame is a Lease update, an etcd leader's heartbeat, or the response to either. */
 function isHeartbeat(frame: NetFrame): boolean {
   if (frame.type !== "request" && frame.type !== "response") return false
   const { type, entries, matches } = frame.payload as {

@@ -7,7 +7,7 @@ import { inputOf } from "../worker/actions.ts"
 import { LocalShard } from "../shards/shard.ts"
 import type { SpanView, TrafficView } from "../../protocol/traffic.ts"
 
-/** A shard whose machine of users sends to a Service of two Pods. */
+/** A shard whose user machine sends traffic to a Service with two Pods. */
 class Net {
   shard = new LocalShard(new Kernel(trafficSetup))
   #number = 0
@@ -37,7 +37,7 @@ class Net {
     return this.shard.look([]).traffic
   }
 
-  /** Everything that there is to tell. */
+  /** Takes all pending spans. */
   all(): readonly SpanView[] {
     const spans: SpanView[] = []
     for (let view = this.look(); view; view = this.look()) spans.push(...view.flows.flatMap((flow) => flow.spans))
@@ -47,7 +47,7 @@ class Net {
 
 const sentOf = (spans: readonly SpanView[]): number => spans.reduce((sum, { sent }) => sum + sent, 0)
 
-it("tells once that there is no traffic, then what changed alone, a bounded piece at a time", () => {
+it("reports the absence of traffic once, then only changes, in bounded batches", () => {
   const net = new Net()
   expect(net.look()).toEqual({ ids: [], flows: [] })
   expect(net.look()).toBeUndefined()
@@ -67,7 +67,7 @@ it("tells once that there is no traffic, then what changed alone, a bounded piec
   expect(sentOf([...(first?.flows[0]?.spans ?? []), ...(next?.flows[0]?.spans ?? []), ...rest])).toBeGreaterThan(610)
 })
 
-it("tells all of it anew in a world that takes the place of another, and what is told of failing requests leads through the machines", () => {
+it("resends everything after the world is replaced, and reports the path of failed requests", () => {
   const net = new Net()
   net.give(3, 2, start() as Body)
   net.run(5)
@@ -85,7 +85,7 @@ it("tells all of it anew in a world that takes the place of another, and what is
   expect(again?.flows[0]).toMatchObject({ whole: true, failed: 0 })
 })
 
-it("shows requests on their way, few of many, and those that fail besides", () => {
+it("shows a limited sample of in-flight requests, plus the failures", () => {
   const net = new Net()
   net.give(3, 2, start({ rate: 2_000 }) as Body)
   net.run(1)
@@ -106,7 +106,7 @@ it("shows requests on their way, few of many, and those that fail besides", () =
   })
 })
 
-it("puts seconds of it side by side", () => {
+it("aggregates traffic into one point per second", () => {
   const net = new Net()
   net.give(3, 2, start({ rate: 20 }) as Body)
   net.run(10)
@@ -115,7 +115,7 @@ it("puts seconds of it side by side", () => {
   expect(course?.ok.slice(1, -1).every((rate) => rate >= 19 && rate <= 21)).toBe(true)
 })
 
-it("is started by the page where there is a machine of users, and refused with a reason", () => {
+it("can be started by the page if there is a user machine, and is otherwise refused with a reason", () => {
   const hosts = trafficSetup.hosts.map((spec) => ({ spec, removed: false }))
   expect(inputOf(start(), hosts)).toEqual({ to: actorId(3 as HostId, 2), body: start() })
   expect(inputOf(start(), hosts, [{ body: start() as Body }])).toEqual({

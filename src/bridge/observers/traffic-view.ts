@@ -7,20 +7,20 @@ import type { FlowState, TrafficState } from "../../traffic/memory.ts"
 import type { Trace } from "../../traffic/traces.ts"
 import type { FlowCourse, FlowView, PathView, TrafficView } from "../../protocol/traffic.ts"
 
-/** Spans that are told of one frame; the rest comes with the next. */
+/** The most spans in one frame. The rest follow in the next. */
 const spansMax = 300
 const paths = 5
-/** A branch's course is told by so many spans at most. */
+/** Limits the length of a branch's traffic series. */
 const courseMax = 1_000
 
 interface Told {
-  /** The beginning of the last span that was told. */
+  /** The start of the last span that was sent. */
   until: number
   startedAt: number
   head: string
 }
 
-/** Tells what changed of the traffic that a kernel's machine of users sends. */
+/** Reports changes in the traffic that a kernel's user machine sends. */
 export class TrafficWatch {
   readonly #kernel: Kernel
   readonly #told = new Map<string, Told>()
@@ -30,7 +30,7 @@ export class TrafficWatch {
     this.#kernel = kernel
   }
 
-  /** Undefined where nothing did, or where the machine of users runs elsewhere. */
+  /** Returns undefined if nothing changed, or if the user machine runs in another shard. */
   take(): TrafficView | undefined {
     const client = clientOf(this.#kernel)
     if (!client) return undefined
@@ -101,7 +101,7 @@ export class TrafficWatch {
   }
 }
 
-/** The memory of the process that sends traffic, where this kernel runs it. */
+/** The state of the process that sends traffic, if this kernel runs it. */
 function clientOf(kernel: Kernel): TrafficState | undefined {
   for (const host of kernel.hosts) {
     if (host.spec.facts["role"] !== "users" || !kernel.owns(host.id)) continue
@@ -111,7 +111,7 @@ function clientOf(kernel: Kernel): TrafficState | undefined {
   return undefined
 }
 
-/** What became of all traffic over time, coarse: for putting branches side by side. */
+/** All traffic as coarse time series, for comparing branches. */
 export function coursesOf(kernel: Kernel): readonly FlowCourse[] {
   return Object.entries(clientOf(kernel)?.flows ?? {}).map(([id, { history, now, sent, answered, failed, spec }]) => {
     const buckets = bucketsOf(history).slice(-courseMax * 10)

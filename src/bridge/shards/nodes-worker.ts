@@ -4,12 +4,12 @@ import { Kernel } from "../../sim/kernel.ts"
 import { serveShard } from "./remote-shard.ts"
 import { LocalShard, type ShardSetup } from "./shard.ts"
 
-/** What the nodes' worker is asked for each world: its part of it, served on `port`. */
+/** Asks the nodes' worker to open its shard of a world and serve it on `port`. */
 export interface NodesOrder extends ShardSetup {
   readonly port: MessagePort
 }
 
-/** Opens the nodes' part of a world. What is asked of it meanwhile waits in its channel. */
+/** Opens the shard that runs the nodes. Requests that arrive in the meantime wait in the channel. */
 export function serveNodes({ topology: wanted, seed, epochMicros, shards, port }: NodesOrder): void {
   const topology = readTopology({ ...wanted, seed })
   if ("error" in topology) return

@@ -9,7 +9,7 @@ import type { HostView } from "../../protocol/protocol.ts"
 import type { LocalShard, Look, Order, Shard, Standing } from "./shard.ts"
 import type { FlowCourse } from "../../protocol/traffic.ts"
 
-/** What is asked of a shard in another worker, and what comes back. */
+/** The requests to a shard in another worker, and its replies. */
 type Question =
   | { readonly type: "run"; readonly order: Order }
   | { readonly type: "look"; readonly logs: readonly LogWanted[] }
@@ -24,10 +24,12 @@ type Question =
   | { readonly type: "fork"; readonly id: number; readonly port: MessagePort }
 type Reply = { readonly ok: unknown } | { readonly failed: string }
 
-/** A shard at the other end of a channel. Messages between shards go over it, never through the page. */
+/**
+ * A proxy for a shard at the other end of a MessageChannel. Messages between shards use this channel, never the page.
+ */
 export class RemoteShard implements Shard {
   readonly #port: MessagePort
-  /** Those who wait, in order: the channel keeps it. */
+  /** Callbacks for pending requests. The channel preserves their order. */
   readonly #waiting: ((reply: Reply) => void)[] = []
 
   constructor(port: MessagePort) {
@@ -92,7 +94,7 @@ export class RemoteShard implements Shard {
   }
 }
 
-/** Answers for `shard` at the far end of a {@link RemoteShard}. */
+/** Serves `shard` to the {@link RemoteShard} at the other end of `port`. */
 export function serveShard(port: MessagePort, shard: LocalShard): void {
   port.onmessage = ({ data }: MessageEvent<Question>) => {
     if (data.type === "close") return port.close()

@@ -15,11 +15,11 @@ import { isMessage, Tap } from "../observers/message-tap.ts"
 import type { FlowCourse, TrafficView } from "../../protocol/traffic.ts"
 import { coursesOf, TrafficWatch } from "../observers/traffic-view.ts"
 
-/** Where a shard stands after it was asked to run. */
+/** A shard's status after a run. */
 export interface Standing {
   readonly now: Micros
   readonly nextAt: Micros
-  /** The next event's place in the total order, for stepping. */
+  /** The next event's position in the total order, for stepping. */
   readonly head: readonly [at: number, from: number, seq: number] | undefined
   readonly count: number
   /** Messages for other shards. */
@@ -35,29 +35,31 @@ export interface ShardSetup {
 }
 
 export interface Order {
-  /** Messages that arrived from other shards, and inputs from the outside, to be taken first. */
+  /** Messages from other shards and external inputs, which are enqueued before running. */
   readonly events: readonly Event[]
   readonly inputs: readonly Input[]
-  /** Run until here (exclusive), or handle one event where it is undefined; nothing runs where it is not after now. */
+  /**
+   * The time to run until (exclusive). If undefined, one event is handled. If not after the current time, nothing runs.
+   */
   readonly until: Micros | undefined
   readonly floor: Micros | undefined
   readonly eventsMax: number
 }
 
-/** What has changed since the last look: hosts that are not what they were, and messages. */
+/** The changes since the last poll: changed hosts and sent messages. */
 export interface Look {
   readonly hosts: readonly HostView[]
-  /** Names of hosts that were told and are not there any more. */
+  /** The names of previously reported hosts that have been removed. */
   readonly gone: readonly string[]
   readonly hops: readonly Hop[]
-  /** What containers wrote of whom that was asked, where it changed. */
+  /** The requested container logs that changed. */
   readonly logs: readonly LogLines[]
   readonly traffic: TrafficView | undefined
-  /** What the world handed out here. */
+  /** The outputs that this shard's processes emitted. */
   readonly outputs: readonly Json[]
 }
 
-/** The most hosts that are told at once: the rest comes with the next look. */
+/** The most hosts in one update. The rest follow in the next. */
 const hostsMax = 150
 
 /** One part of a world, in this worker or in another one. */
@@ -65,20 +67,20 @@ export interface Shard {
   run(order: Order): Standing | Promise<Standing>
   look(logs: readonly LogWanted[]): Look | Promise<Look>
   chains(): ReadonlyMap<HostId, string> | Promise<ReadonlyMap<HostId, string>>
-  /** What is still to come here of what the learner did. */
+  /** The pending effects of the learner's last action in this shard. */
   chain(): Chain | Promise<Chain>
-  /** Keeps this moment under `id`. What was not handed to the shard yet is no part of it. */
+  /** Takes a checkpoint under `id`. It excludes messages and inputs not yet delivered to the shard. */
   keep(id: number): void | Promise<void>
   forget(ids: readonly number[]): void | Promise<void>
-  /** A second shard in the same worker, at the moment that was kept under `id`; what is kept by one of them can be forked from all. */
+  /** Creates a shard in the same worker from checkpoint `id`. Forked shards share their checkpoints. */
   fork(id: number): Shard | Promise<Shard>
-  /** The way back from an event that was handled at `at`, as far as it is known here. */
+  /** Traces the causes of an event handled at `at`, as far as this shard recorded them. */
   trace(event: EventId, at: Micros): Trace | Promise<Trace>
-  /** All machines here, as they are. */
+  /** The real state of all machines in this shard. */
   machines(): readonly HostView[] | Promise<readonly HostView[]>
-  /** What became of the traffic that users here send. */
+  /** The time series of the user traffic that this shard sends. */
   courses(): readonly FlowCourse[] | Promise<readonly FlowCourse[]>
-  /** Lets go of what is in another worker. */
+  /** Releases resources in another worker. */
   close?(): void
 }
 
@@ -86,18 +88,18 @@ export interface Shard {
 export class LocalShard implements Shard {
   readonly kernel: Kernel
   readonly causes = new Causes()
-  /** Keeps a ledger of the store, where somebody wants one. */
+  /** Records writes to etcd. Created on demand. */
   scribe: Scribe | undefined
-  /** Told of each event after it was handled, and of the process that handled it. */
+  /** Called after each event is handled, with the name of the process that handled it. */
   heard: ((event: Event, actor: string) => void) | undefined
-  /** Told of what components say of their decisions. */
+  /** Called when a component records the evidence for a decision. */
   explained: ((event: EventId, evidence: Evidence) => void) | undefined
   readonly #tap: Tap
   #logs: LogWatch
   #traffic: TrafficWatch
-  /** Messages on their way that are effects of what the learner did. */
+  /** In-flight messages that the learner's action caused. */
   #flights: Flight[] = []
-  /** What was last told of each host. */
+  /** The last reported state of each host. */
   readonly #told = new Map<string, string>()
   readonly #kept: Map<number, Checkpoint>
 
@@ -146,14 +148,14 @@ export class LocalShard implements Shard {
     return { now: kernel.now, nextAt: kernel.nextAt, head: head && [head.at, head.from, head.seq], count, sent }
   }
 
-  /** Notes what the kernel has done. A caller that runs the kernel itself calls this every few hundred events. */
+  /** Processes what the kernel has done. A caller that runs the kernel itself calls this every few hundred events. */
   afterRun(): void {
     const { now } = this.kernel
     this.scribe?.look()
     if (this.#flights.length > 0) this.#flights = this.#flights.filter(({ arrivesAt }) => arrivesAt > now)
   }
 
-  /** Makes the next looks report everything again, for a page that has just connected. */
+  /** Makes the next updates report everything again, for a page that has just connected. */
   resendAll(): void {
     this.#told.clear()
     this.#tap.take()
@@ -174,7 +176,7 @@ export class LocalShard implements Shard {
     }
   }
 
-  /** Forgets the hosts that were taken out of the world since they were told. */
+  /** Returns and stops tracking the hosts that were removed since they were reported. */
   #forgetRemoved(): string[] {
     return this.kernel.hosts.flatMap(({ removed, spec }) =>
       removed && this.#told.delete(spec.name) ? [spec.name] : [],

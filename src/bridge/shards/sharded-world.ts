@@ -11,46 +11,47 @@ import type { HostView } from "../../protocol/protocol.ts"
 import type { Look, Order, Shard, Standing } from "./shard.ts"
 import type { FlowCourse } from "../../protocol/traffic.ts"
 
-/** How the shards of a world lie apart. */
+/** Which shard runs each host, and the minimum latency between shards. */
 export interface Spread {
   readonly shardOf: (host: HostId) => number
   readonly floor: Micros
 }
 
-/** The most steps of one way back, and a few more. */
+/** The most steps in a causal trace. The last segment may exceed it slightly. */
 const stepsMax = 2_000
 
-/** A clock of the wall: it tells what running costs, and nothing in a history depends on it. */
+/** A wall clock that measures the cost of running. No history depends on it. */
 export type Meter = () => number
 
-/** A moment of a world that each of its shards keeps under `id`. */
+/** A checkpoint of a world. Each shard stores its own state under `id`. */
 export interface Moment {
   readonly id: number
   readonly now: Micros
   readonly standing: readonly Standing[]
-  /** The events of its whole past, and what it took to run it, in milliseconds of the wall's clock. */
+  /** The number of events handled since time 0, and the wall time they took. */
   readonly handled: number
   readonly workMillis: number
-  /** How many inputs had been given, and the last of them. */
+  /** The number of inputs received, and the last of them. */
   readonly given: number
   readonly last: Input | undefined
 }
 
 /**
- * A world whose shards may live in several workers: it runs them window by window and gives them inputs at window edges. Inputs that
- * are known before their time are given one instant before it, so that at any moment the world holds what had been given by then.
+ * A world whose shards may run in several workers. It runs them window by window and delivers inputs at window
+ * boundaries.
+ * A replayed input is submitted one microsecond before its time, so the world never holds inputs from its future.
  */
 export class Engine {
   readonly shards: readonly Shard[]
   readonly #spread: Spread
   readonly #meter: Meter
   #standing: Standing[] = []
-  /** Messages on their way to each shard. */
+  /** Undelivered messages for each shard. */
   #mail: Event[][]
-  /** Those that were given, and those that are still to come. */
+  /** The inputs already submitted, followed by those still to be replayed. */
   #inputs: readonly Input[]
   #given = 0
-  /** Given, and not handed to the shards yet. */
+  /** Inputs that were submitted but not yet delivered to the shards. */
   #fresh: readonly Input[] = []
   #handled = 0
   #workMillis = 0
@@ -63,7 +64,7 @@ export class Engine {
     this.#mail = shards.map(() => [])
   }
 
-  /** A world at time 0, which will be given `inputs` as their time comes. */
+  /** Opens a world at time 0 that replays `inputs` at their times. */
   static async open(
     shards: readonly Shard[],
     spread: Spread,
@@ -83,27 +84,30 @@ export class Engine {
     return this.#handled
   }
 
-  /** What it took to run its whole past. */
+  /** The wall time it took to run from time 0. */
   get workMillis(): number {
     return this.#workMillis
   }
 
-  /** What was given so far. */
+  /** The inputs submitted so far. */
   get inputs(): readonly Input[] {
     return this.#inputs.length === this.#given ? this.#inputs : Object.freeze(this.#inputs.slice(0, this.#given))
   }
 
-  /** The next input that is known before its time. */
+  /** The next input to replay. */
   get coming(): Input | undefined {
     return this.#inputs[this.#given]
   }
 
-  /** When the next thing happens, inputs that are still to come aside. */
+  /** The time of the next event, ignoring inputs still to be replayed. */
   get nextAt(): Micros {
     return Math.min(...this.#nextTimes()) as Micros
   }
 
-  /** Takes an input from the outside, right after now; what was to come does not come any more. It happens with the next run. */
+  /**
+   * Submits an external input right after the current time, and discards those still to be replayed. The next run
+   * handles it.
+   */
   input(to: ActorId, body: Body): Input {
     const at = Math.max(this.now, this.#inputs[this.#given - 1]?.at ?? 0) + 1
     const input: Input = Object.freeze({ at: at as Micros, number: this.#given + 1, to, body })
@@ -113,12 +117,14 @@ export class Engine {
     return input
   }
 
-  /** What was to come does not come any more. */
+  /** Discards the inputs still to be replayed. */
   forgetComing(): void {
     this.#inputs = this.inputs
   }
 
-  /** Runs one window towards `until` (inclusive), of at most about `eventsMax` events; false where it is there. */
+  /**
+   * Runs one window of about `eventsMax` events at most towards `until` (inclusive). Returns false once it has arrived.
+   */
   async advance(until: Micros, eventsMax: number): Promise<boolean> {
     const { coming } = this
     if (!coming || coming.at > until) return this.#window(until, eventsMax)
@@ -134,7 +140,7 @@ export class Engine {
     return this.now < until || this.nextAt <= until
   }
 
-  /** Handles the next event of the total order. What comes first may be a timer that was replaced, and count as nothing. */
+  /** Handles the next event of the total order. Superseded timers are skipped and do not count. */
   async step(): Promise<void> {
     const before = this.#handled
     while (this.#handled === before) {
@@ -146,7 +152,7 @@ export class Engine {
     }
   }
 
-  /** Keeps this moment in every shard. */
+  /** Takes a checkpoint in every shard. */
   async keep(id: number): Promise<Moment> {
     if (this.#fresh.length > 0 || this.#mail.some((mail) => mail.length > 0)) await this.#handOver()
     await Promise.all(this.shards.map(async (shard) => shard.keep(id)))
@@ -162,7 +168,10 @@ export class Engine {
     })
   }
 
-  /** A second world in the same workers, at a moment that was kept; it will be given `inputs`, of which it has had the first. */
+  /**
+   * Creates a world in the same workers from a checkpoint. It replays those `inputs` that the checkpoint has not yet
+   * received.
+   */
   async fork(moment: Moment, inputs: readonly Input[]): Promise<Engine> {
     const fork = new Engine(
       await Promise.all(this.shards.map(async (shard) => shard.fork(moment.id))),
@@ -182,7 +191,7 @@ export class Engine {
     await Promise.all(this.shards.map(async (shard) => shard.forget(ids)))
   }
 
-  /** Gives the next input that is known, and those of the same instant. */
+  /** Submits the next recorded input, and any others with the same time. */
   #giveComing(): void {
     const { coming } = this
     let count = 0
@@ -195,7 +204,7 @@ export class Engine {
     this.#given += count
   }
 
-  /** Hands mail and inputs to the shards; nothing happens yet. */
+  /** Delivers pending messages and inputs to the shards without running them. */
   #handOver(): Promise<void> {
     return this.#each(() => 0 as Micros)
   }
@@ -209,7 +218,7 @@ export class Engine {
     return first
   }
 
-  /** How the hosts look, the hops since the last look, and what those containers wrote, of all shards. */
+  /** Collects the changed hosts, new hops and requested container logs from all shards. */
   async look(logs: readonly LogWanted[]): Promise<Look> {
     const looks = await Promise.all(this.shards.map(async (shard) => shard.look(logs)))
     return {
@@ -222,13 +231,15 @@ export class Engine {
     }
   }
 
-  /** The way back from an event that was handled at `at`, over all shards; each goes on where another one's knowledge ends. */
+  /**
+   * Traces the causes of an event handled at `at` across all shards. Each shard continues where another's record ends.
+   */
   async trace(event: EventId, at: Micros): Promise<Trace> {
     const steps: Step[] = []
     let rest: Trace["rest"] = { event, at, evidence: [] }
     while (rest && steps.length < stepsMax) {
       const { event: next, at: handledAt, evidence } = rest
-      // Who sent an event knows the rest of the way, who handled it says why: two shards may have a part of it.
+      // The sender's shard has the rest of the chain and the handler's shard has the evidence, so both may contribute.
       const parts: readonly Trace[] = await Promise.all(this.shards.map(async (shard) => shard.trace(next, handledAt)))
       const said =
         evidence.length > 0
@@ -242,17 +253,17 @@ export class Engine {
     return { steps, rest }
   }
 
-  /** All machines, as they are. */
+  /** The real state of all machines. */
   async machines(): Promise<readonly HostView[]> {
     return (await Promise.all(this.shards.map(async (shard) => shard.machines()))).flat()
   }
 
-  /** What became of the traffic that users send. */
+  /** The time series of the simulated user traffic. */
   async courses(): Promise<readonly FlowCourse[]> {
     return (await Promise.all(this.shards.map(async (shard) => shard.courses()))).flat()
   }
 
-  /** What is still to come of what the learner did, wherever it is. */
+  /** The pending effects of the learner's last action, across all shards. */
   async chain(): Promise<Chain> {
     const chains = await Promise.all(this.shards.map(async (shard) => shard.chain()))
     let at: number = this.#fresh[0]?.at ?? never
@@ -263,7 +274,7 @@ export class Engine {
     }
   }
 
-  /** Lets go of the shards in other workers. */
+  /** Releases the shards in other workers. */
   close(): void {
     for (const shard of this.shards) shard.close?.()
   }
@@ -288,7 +299,7 @@ export class Engine {
     const begun = this.#meter()
     const orders = this.shards.map((_, shard) => this.#orderFor(shard, end(shard), eventsMax))
     this.#fresh = []
-    // The farthest workers first: they run while this thread runs its own shard.
+    // Start the remote shards first, so that they run while this thread runs its own.
     const later = this.shards.map((shard, i) => (i === 0 ? undefined : shard.run(orders[i] as Order)))
     const [firstShard] = this.shards
     const [firstOrder] = orders
@@ -315,7 +326,7 @@ export class Engine {
     this.#standing[shard] = standing
     this.#handled += standing.count
     for (const event of standing.sent) {
-      // What is for the fabric reaches every other shard; the sender has it already.
+      // A message for the network fabric goes to every other shard. The sender's shard already has it.
       if (event.to === 0) this.#mail.forEach((mail, other) => void (other === shard || mail.push(event)))
       else this.#mail[this.#spread.shardOf(hostOf(event.to))]?.push(event)
     }

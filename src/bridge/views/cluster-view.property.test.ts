@@ -7,7 +7,7 @@ import type { Answer, Frame } from "../../protocol/protocol.ts"
 import type { SavedAnswer } from "../../protocol/time.ts"
 import { caseCount } from "../../testing/case-count.ts"
 
-/** What a page shows after these answers: a frame says what changed. */
+/** The state that the page shows after applying these frames, each of which is a delta. */
 function pictureOf(answers: readonly Answer[]): unknown {
   const shown = new Map<string, unknown>()
   for (const answer of answers) {
@@ -36,7 +36,9 @@ async function play(page: Page, millis: number): Promise<void> {
   await see(page)
 }
 
-/** Two branches: in one a node crashed and another one came, in the other the Deployment was scaled and then deleted. */
+/**
+ * Two branches: in one a node crashed and another was added; in the other the Deployment was scaled and then deleted.
+ */
 async function twoBranches(): Promise<Page> {
   const page = await new Page().boot()
   page.order({ type: "run", run: "1", line: "kubectl apply -f -", stdin: web, follow: false })
@@ -58,36 +60,40 @@ async function twoBranches(): Promise<Page> {
   return page
 }
 
-it("a page that was at many moments sees what a new one sees at the last of them", { timeout: 120_000 }, async () => {
-  const page = await twoBranches()
-  const { answers } = page
-  const move = fc.record({
-    at: fc.integer({ min: 20_000_000, max: 180_000_000 }),
-    branch: fc.constantFrom(1, 2),
-    steps: fc.nat({ max: 3 }),
-    played: fc.constantFrom(0, 0, 3),
-  })
-  await fc.assert(
-    fc.asyncProperty(fc.array(move, { minLength: 1, maxLength: 3 }), async (moves) => {
-      for (const { at, branch, steps, played } of moves) {
-        page.order({ type: "seek", at: micros(at), branch })
+it(
+  "after any series of seeks, the page shows the same as a fresh page opened at that time",
+  { timeout: 120_000 },
+  async () => {
+    const page = await twoBranches()
+    const { answers } = page
+    const move = fc.record({
+      at: fc.integer({ min: 20_000_000, max: 180_000_000 }),
+      branch: fc.constantFrom(1, 2),
+      steps: fc.nat({ max: 3 }),
+      played: fc.constantFrom(0, 0, 3),
+    })
+    await fc.assert(
+      fc.asyncProperty(fc.array(move, { minLength: 1, maxLength: 3 }), async (moves) => {
+        for (const { at, branch, steps, played } of moves) {
+          page.order({ type: "seek", at: micros(at), branch })
+          await page.pass()
+          for (let i = 0; i < steps; i++) page.order({ type: "step" })
+          if (played > 0) await play(page, played)
+          await page.frame(...watched)
+        }
+        // A step may stop in the middle of an instant. Recording completes the instant.
+        await page.record()
+        const { now } = await see(page)
+        page.order({ type: "save", id: 1 })
         await page.pass()
-        for (let i = 0; i < steps; i++) page.order({ type: "step" })
-        if (played > 0) await play(page, played)
-        await page.frame(...watched)
-      }
-      // A step ends amid an instant; who records ends it.
-      await page.record()
-      const { now } = await see(page)
-      page.order({ type: "save", id: 1 })
-      await page.pass()
-      const fresh = new Page()
-      fresh.order({ type: "open", from: { type: "saved", saved: (page.last("saved") as SavedAnswer).saved } })
-      while (!fresh.last("opened")) await fresh.pass(20)
-      expect((await see(fresh)).now).toBe(now)
-      expect(pictureOf(answers)).toEqual(pictureOf(fresh.answers))
-      expect((await page.record()).hash).toBe((await fresh.record()).hash)
-    }),
-    { numRuns: caseCount(8) },
-  )
-})
+        const fresh = new Page()
+        fresh.order({ type: "open", from: { type: "saved", saved: (page.last("saved") as SavedAnswer).saved } })
+        while (!fresh.last("opened")) await fresh.pass(20)
+        expect((await see(fresh)).now).toBe(now)
+        expect(pictureOf(answers)).toEqual(pictureOf(fresh.answers))
+        expect((await page.record()).hash).toBe((await fresh.record()).hash)
+      }),
+      { numRuns: caseCount(8) },
+    )
+  },
+)

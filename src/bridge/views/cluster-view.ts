@@ -23,38 +23,44 @@ import { Objects, type Told } from "./object-changes.ts"
 import type { HostView, ObjectView } from "../../protocol/protocol.ts"
 import type { LocalShard } from "../shards/shard.ts"
 
-/** What is to be told, and by which event it came about. `input`: that it was told is counted apart, for inputs happen in all shards. */
+/**
+ * Lines to log, with the event that caused them. `input` marks inputs, which are tracked separately because they occur
+ * in all shards.
+ */
 interface Telling {
   readonly place: Place
   readonly event: EventId
   readonly lines: readonly Said[]
-  /** Of the store, where it tells of a write. */
+  /** The etcd revision, if the lines report a write. */
   readonly revision?: number
   readonly input: boolean
 }
 
-/** The page's picture of the store: what changed since it last looked. It reads the world and never writes. */
+/** Observes etcd for the page and reports what changed since the last poll. It reads the world and never writes. */
 export class View {
   #kernel: Kernel
   readonly #journal: Journal
   #revision = 0
-  /** By which event the store reached which revision, since the last look. */
+  /** The event that produced each etcd revision since the last poll. */
   #reached: (readonly [revision: number, place: Place])[] = []
   /** The last event that was handled in this shard. */
   #last: Place | undefined
   readonly #objects: Objects
-  /** Whether the picture is another moment's: no store has run yet at this one. */
+  /** Whether the objects are from before a seek, because etcd has not run since. */
   #stale = false
-  /** Decisions in the event that is being handled: they have its place, and are told as coming of what they answer to. */
+  /**
+   * Decisions made while handling the current event. They take its position, but are attributed to the event that they
+   * react to.
+   */
   #deciding: { readonly event: EventId; readonly lines: readonly Said[] }[] = []
-  /** Decisions since the last look. */
+  /** Decisions since the last poll. */
   #decided: Telling[] = []
-  /** Names of the machines that were told. */
+  /** The names of the machines reported so far. */
   readonly #hosts = new Set<string>()
-  /** Whether another moment is shown, at which some of them may not be there. */
+  /** Whether a seek has happened, after which some of those machines may not exist. */
   #moved = false
   #watched = new Map<string, JsonObject | undefined>()
-  /** Why a controller last found a node silent: when its Lease had been renewed. */
+  /** For each node found unresponsive, the Lease renewal time that the controller read. */
   readonly #silences = new Map<string, string>()
 
   constructor(local: LocalShard, journal: Journal) {
@@ -63,12 +69,12 @@ export class View {
     this.#kernel = this.#attach(local)
   }
 
-  /** The objects as of the last look. They stay readable while etcd is down. */
+  /** The objects as of the last poll. They stay readable while etcd is down. */
   get objects(): Objects {
     return this.#objects
   }
 
-  /** Shows another world, or another moment of it: only what is not the same has changed. */
+  /** Switches to another world or time. Only objects that differ are reported as changed. */
   turnTo(local: LocalShard): void {
     this.#kernel = this.#attach(local)
     this.#reached = []
@@ -102,7 +108,7 @@ export class View {
     this.#objects.turnTo(everything.changes)
   }
 
-  /** A process has handled something: where the store went on by it, the event is kept. */
+  /** Called after a process handles an event. Remembers the event if it advanced etcd's revision. */
   #note(event: Event, actor: string): void {
     this.#last = event
     for (const { event: because, lines } of this.#deciding)
@@ -117,7 +123,7 @@ export class View {
     if (revision > (this.#reached.at(-1)?.[0] ?? this.#revision)) this.#reached.push([revision, event])
   }
 
-  /** A component has said why it decided what it did. */
+  /** Called when a component records the evidence for a decision. */
   #explain(event: EventId, evidence: Evidence): void {
     const { say, about } = evidence
     if (say === "node-lifecycle/silent") this.#silences.set(textAt(about, "name"), textAt(about, "renewed"))
@@ -126,8 +132,9 @@ export class View {
   }
 
   /**
-   * Reads what has happened since the last look, of these inputs too, and tells what was not known; whether something interesting happened,
-   * and whether anything did: all else is quiet. `whole`: nothing more happens at this instant.
+   * Logs the changes and `inputs` since the last poll, skipping those already logged. Returns whether anything
+   * interesting happened,
+   * and whether anything happened at all. `whole` means that the current instant is complete.
    */
   look(inputs: readonly Input[], whole: boolean): { readonly interesting: boolean; readonly busy: boolean } {
     if (this.#stale) this.#refresh()
@@ -147,12 +154,12 @@ export class View {
     return { interesting: happened.some(({ interesting }) => interesting), busy: happened.length > 0 }
   }
 
-  /** Objects that changed and were not told yet, as much as a frame may hold; the watched ones first. */
+  /** Takes the changed objects not yet sent, up to a frame's limit. Watched objects come first. */
   takeChanged(watched: readonly string[]): Told {
     return this.#objects.take(watched)
   }
 
-  /** The watched objects that are not what they were when they were last told. */
+  /** The watched objects that changed since they were last sent. */
   takeObjects(keys: readonly string[]): readonly ObjectView[] {
     const told = this.#watched
     this.#watched = new Map(
@@ -163,7 +170,9 @@ export class View {
     )
   }
 
-  /** Keys of machines that are gone: those that a shard says to be, and those that are not there at the moment that is shown now. */
+  /**
+   * The keys of removed machines: those that a shard reports, or after a seek those that do not exist at the new time.
+   */
   goneHosts(told: readonly HostView[], gone: readonly string[]): readonly string[] {
     for (const { name } of told) this.#hosts.add(name)
     const there = new Set(
@@ -175,7 +184,7 @@ export class View {
     return all.map((name) => `hosts/${name}`)
   }
 
-  /** Where the containers are whose lines are watched. */
+  /** Locates the containers whose logs are watched. */
   logsOf(keys: readonly string[]): readonly LogWanted[] {
     return keys
       .filter((key) => key.startsWith(logPrefix))
@@ -188,7 +197,7 @@ export class View {
       })
   }
 
-  /** What the branch was given and has happened, and was not told. */
+  /** The branch's inputs that have happened and are not yet logged. */
   #given(inputs: readonly Input[]): readonly Telling[] {
     const { annals } = this.#journal
     const due = inputs.slice(annals.inputsTold).filter(({ at }) => at <= this.#kernel.now)
@@ -222,7 +231,10 @@ export class View {
 
   readonly #hostName = (host: number): string => this.#kernel.hosts[host - 1]?.spec.name ?? ""
 
-  /** A line about silence says what the controller had read; one about a Pod, that it is its node's silence. */
+  /**
+   * Adds context to a line: for an unresponsive node, its last Lease renewal; for an unready Pod, that its node is
+   * unresponsive.
+   */
   #withEvidence(line: Said): Said {
     if (line.say === "pod/not-ready" && this.#objects.isUnknown(String(line.about["node"])))
       return { ...line, about: { ...line.about, context: "node" } }
@@ -233,5 +245,5 @@ export class View {
 
 const isHeartbeat = ({ key }: ObjectChange): boolean => key.startsWith("leases/")
 
-/** "12:00:53" of "2026-01-01T12:00:53.123456Z". */
+/** Extracts "12:00:53" from "2026-01-01T12:00:53.123456Z". */
 const clockOf = (instant: string | undefined): string => instant?.slice(11, 19) ?? ""

@@ -15,28 +15,28 @@ const web = (metadata: JsonObject, rest: JsonObject = {}): JsonObject => ({
 const between = (a: JsonObject, b: JsonObject) =>
   differencesOf(new Map([["deployments/default/web", a]]), new Map([["deployments/default/web", b]])).differences
 
-describe("two objects", () => {
+describe("comparing two objects", () => {
   const table: readonly (readonly [string, JsonObject, JsonObject, readonly string[]])[] = [
     [
-      "are the same but for identities, versions and beats",
+      "ignores UIDs, resource versions and heartbeats",
       web({ uid: "1", resourceVersion: "5" }, { status: { conditions: [{ type: "Ready", lastHeartbeatTime: "a" }] } }),
       web({ uid: "2" }, { status: { conditions: [{ type: "Ready", lastHeartbeatTime: "b" }] } }),
       [],
     ],
     [
-      "differ in a field",
+      "reports a changed field",
       web({}, { spec: { replicas: 3 } }),
       web({}, { spec: { replicas: 4 } }),
       ["spec.replicas: 3 | 4"],
     ],
     [
-      "differ in what one of them lacks",
+      "reports a field that only one has",
       web({ labels: { "app.kubernetes.io/name": "x" } }),
       web({}),
       ['metadata.labels: {"app.kubernetes.io/name":"x"} | -'],
     ],
     [
-      "say items of a list by name",
+      "matches list items by name",
       web(
         {},
         {
@@ -58,18 +58,18 @@ describe("two objects", () => {
       ["c[b].image: y | z"],
     ],
     [
-      "say tolerations by their key",
+      "matches tolerations by key",
       web({}, { t: [{ key: "unreachable", tolerationSeconds: 300 }] }),
       web({}, { t: [{ key: "unreachable", tolerationSeconds: 30 }] }),
       ["t[unreachable].tolerationSeconds: 300 | 30"],
     ],
     [
-      "say items without a name by their place",
+      "matches unnamed items by index",
       web({}, { args: ["a", "b"] }),
       web({}, { args: ["a", "c", "d"] }),
       ["args[1]: b | c", "args[2]: - | d"],
     ],
-    ["say long values in short", web({}, { x: "a".repeat(500) }), web({}, { x: "" }), [`x: ${"a".repeat(120)}… | `]],
+    ["truncates long values", web({}, { x: "a".repeat(500) }), web({}, { x: "" }), [`x: ${"a".repeat(120)}… | `]],
   ]
   it.each(table)("%s", (_, a, b, said) => {
     expect(
@@ -80,7 +80,7 @@ describe("two objects", () => {
   })
 })
 
-it("objects that are in both stand first, what is wanted of them before how they are; more than can be read are counted", () => {
+it("lists objects in both branches first, spec changes before status changes, and counts those over the limit", () => {
   const pod = (name: string): [string, JsonObject] => [`pods/default/${name}`, { kind: "Pod", metadata: { name } }]
   const first = new Map([
     pod("a"),
@@ -103,7 +103,7 @@ it("objects that are in both stand first, what is wanted of them before how they
   expect([differences.length, more]).toEqual([200, 103])
 })
 
-it("others have their turn while a branch is run again, from where it was kept and on from where it was left", async () => {
+it("yields to other tasks while it replays a branch, both from a checkpoint and beyond the branch's end", async () => {
   const chronicle = await openChronicle(defaultTopology, 1)
   await runTo(chronicle, seconds(20))
   const left = chronicle.branch.id

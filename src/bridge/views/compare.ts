@@ -11,7 +11,7 @@ import { Journal } from "../history/event-feed.ts"
 import type { Compared, Curve, Difference } from "../../protocol/time.ts"
 import { View } from "./cluster-view.ts"
 
-/** The most objects that are told, fields of each, and characters of a value. */
+/** Limits on the objects reported, the fields per object and the characters per value. */
 const objectsMax = 200
 const fieldsMax = 20
 const valueMax = 120
@@ -19,12 +19,13 @@ const valueMax = 120
 type Objects = ReadonlyMap<string, JsonObject>
 type Field = Difference["fields"][number]
 
-/** Between two looks at what happens there, in events. */
+/** The number of events between two polls of the other branch. */
 const eventsPerLook = 200
 
 /**
- * Puts the branch that is shown beside another one, at the present moment: that one is run in a world of its own, of which nothing stays.
- * `annals`: what is known of the two, which may end where the other one was left; `turn` lets others have their turn on the way from there.
+ * Compares the current branch with another at the current time. The other branch runs in a scratch world that is then
+ * discarded.
+ * `eventLogs` has the logs of both; the other's may end earlier. `yieldToTasks` is called regularly during the replay.
  */
 export async function compareAt(
   chronicle: Chronicle,
@@ -37,7 +38,7 @@ export async function compareAt(
   try {
     const [shown, left] = annals
     const ends = [latest(at, shown.knownUntil), latest(at, left.knownUntil)] as const
-    // What was seen of a branch that went on for longer is its outcome, too.
+    // If the other branch has run further, its whole curve is reported.
     const ready = [shown.ready, left.knownUntil > at ? left.ready : await readyUntil(other, at, left, turn)] as const
     const forkedAt = forkOf(chronicle, branch)
     return {
@@ -55,7 +56,9 @@ export async function compareAt(
 
 const latest = (a: Micros, b: Micros): Micros => (a > b ? a : b)
 
-/** Runs a world on to a moment, and gives how many of its Pods were ready when: what was known of it, and what comes to be known on the way. */
+/**
+ * Runs a world until `at` and returns its ready Pods over time: the curve already in the log, extended by the replay.
+ */
 async function readyUntil(world: Engine, at: Micros, known: Annals, turn: () => Promise<void>): Promise<Curve> {
   const journal = new Journal(known.upTo(at, world.inputs.length))
   const view = new View(localOf(world), journal)
@@ -68,7 +71,7 @@ async function readyUntil(world: Engine, at: Micros, known: Annals, turn: () => 
   return journal.annals.ready
 }
 
-/** Where two branches part: before one of them was given what the other was not. */
+/** The time at which two branches diverge: that of the first input that only one of them received. */
 function forkOf({ branch: shown, branches, now }: Chronicle, other: number): Micros {
   const theirs = branches.find(({ id }) => id === other)?.inputs ?? []
   const i = shown.inputs.findIndex((input, n) => input !== theirs[n])
@@ -88,7 +91,7 @@ function objectsIn(kernel: Kernel): Objects {
   )
 }
 
-/** Objects that are not the same: those that are in both first, and of them those that are wanted to be different. */
+/** The objects that differ. Those in both branches come first, starting with those whose spec differs. */
 export function differencesOf(
   first: Objects,
   second: Objects,
@@ -110,7 +113,10 @@ export function differencesOf(
 const rankOf = ({ only, fields }: Difference): number =>
   only ? 2 : fields.some(({ path }) => path.startsWith("spec.")) ? 0 : 1
 
-/** What differs in any two worlds, and says nothing of either: identities, versions, beats, and copies of what is told anyway. */
+/**
+ * Fields that differ between any two worlds and are not informative: UIDs, versions, timestamps and copies of other
+ * fields.
+ */
 const noise: ReadonlySet<string> = new Set([
   "uid",
   "resourceVersion",
@@ -151,7 +157,7 @@ function* fieldsThatDiffer(path: string, first: Json | undefined, second: Json |
 const joined = (path: string, key: string): string =>
   /^[\w-]+$/.test(key) ? (path === "" ? key : `${path}.${key}`) : `${path}[${key}]`
 
-/** Items of a list by what tells them apart: a container's name, a condition's type, a toleration's key. */
+/** Indexes list items by an identifying field: a container's name, a condition's type or a toleration's key. */
 function byName(items: readonly Json[]): ReadonlyMap<string, Json> | undefined {
   for (const field of ["name", "type", "key"]) {
     const names = items.map((item) => (isObject(item) ? item[field] : undefined))

@@ -3,7 +3,7 @@ import type { Fault } from "../../scenarios/faults/fault.ts"
 import { faultKinds, faults } from "../../scenarios/faults/index.ts"
 import type { FaultFacts } from "../../protocol/lesson.ts"
 
-/** What the page has to know to offer faults: read from the faults themselves. */
+/** The descriptions that the page needs to offer faults, derived from the fault definitions. */
 export const faultFacts = (): readonly FaultFacts[] => faultKinds.map((kind) => factsOf(kind, faults[kind]))
 
 function factsOf(kind: string, fault: Fault): FaultFacts {

@@ -3,7 +3,7 @@ import { builtinRegistry } from "../../api/kinds/index.ts"
 import type { KindFacts } from "../../protocol/protocol.ts"
 import { isPreferred } from "../../api/type-names.ts"
 
-/** What the page is told of every kind that the server keeps. */
+/** Describes every watchable built-in kind for the page. */
 export function kindFacts(): readonly KindFacts[] {
   return builtinRegistry.kinds
     .filter((kind, _index, all) => kind.verbs.includes("watch") && isPreferred(kind, all))
@@ -26,5 +26,5 @@ function factsOf(kind: Kind): KindFacts {
   }
 }
 
-/** What `kubectl rollout restart` takes: workloads that replace their Pods when the template changes. */
+/** The kinds that `kubectl rollout restart` accepts: workloads that replace their Pods when the template changes. */
 const restartable: readonly string[] = ["apps/Deployment", "apps/DaemonSet", "apps/StatefulSet"]

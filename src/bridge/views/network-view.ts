@@ -1,4 +1,5 @@
-// Who can connect to whom. It asks the filters that kindnet has installed on the nodes, not the NetworkPolicy objects.
+// Which workloads can connect to which. It queries the filters that kindnet has installed on the nodes, not the
+// NetworkPolicy objects.
 import { podAddress } from "../../addons/kindnet/resolve-policies.ts"
 import { textAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"

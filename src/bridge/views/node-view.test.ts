@@ -7,7 +7,7 @@ const node = {
 }
 const lease = (renewTime: string) => ({ spec: { renewTime } })
 
-test("a node is heard of by its status and by its Lease, whichever came last", () => {
+test("a node's last heartbeat is the later of its status update and its Lease renewal", () => {
   const heard = [undefined, lease("1970-01-01T00:00:19.500000Z"), lease("1970-01-01T00:00:25.500000Z")].map((each) =>
     viewNode(node, each, 0),
   )

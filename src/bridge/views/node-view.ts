@@ -6,11 +6,11 @@ import { monitorGrace } from "../../controllers/node-lifecycle/health.ts"
 import { listAt, nameOf, textAt } from "../../base/json-path.ts"
 import type { ConditionView, NodeView } from "../../protocol/protocol.ts"
 
-/** A Node and its Lease, as the cluster believes it to be. */
+/** A Node and its Lease, as the API reports them. */
 export function viewNode(node: JsonObject, lease: JsonObject | undefined, epochMicros: number): NodeView {
   const conditions = listAt(node, "status", "conditions")
   const renewed = parseInstant(textAt(lease, "spec", "renewTime"))
-  // A status has whole seconds; one that came before the Lease is all that there is at first.
+  // Status times have whole seconds. Until the Lease exists, the status is the only heartbeat.
   const reported = parseInstant(
     textAt(
       conditions.find(({ type }) => type === "Ready"),
@@ -38,7 +38,7 @@ export function viewNode(node: JsonObject, lease: JsonObject | undefined, epochM
   }
 }
 
-/** What its Ready condition says. */
+/** A Node's status according to its Ready condition. */
 export function nodeStatus(node: JsonObject): NodeView["status"] {
   const ready = textAt(
     listAt(node, "status", "conditions").find(({ type }) => type === "Ready"),

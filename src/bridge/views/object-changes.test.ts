@@ -52,7 +52,7 @@ const told = (object: JsonObject): Told => {
   return objects.take([])
 }
 
-describe("how a Pod looks", () => {
+describe("a Pod's view", () => {
   const started = { running: { startedAt: "1970-01-01T00:00:10Z" } }
   it.each([
     ["starting", "Pending", pod("a")],
@@ -114,11 +114,11 @@ describe("how a Pod looks", () => {
       "Terminating",
       pod("a", { metadata: { deletionTimestamp: "1970-01-01T00:00:20Z" }, status: running(started, true) }),
     ],
-  ])("%s, as kubectl says: %s", (look, status, object) => {
+  ])("is %s when kubectl prints %s", (look, status, object) => {
     expect(told(object).pods).toMatchObject([{ key: "pods/default/a", look, status, createdAt: 9_000_000 }])
   })
 
-  it("says what its printer columns say, whose it is, and whether an image only stands in", () => {
+  it("has its printer columns, its owner, and whether an image is a placeholder", () => {
     const image = "example.com/shop:1"
     const imageID = `example.com/shop@${standInDigest(image, "assumed ports")}`
     const container = { name: "a", ready: true, restartCount: 2, image, imageID, state: started }
@@ -144,7 +144,7 @@ describe("how a Pod looks", () => {
     ])
   })
 
-  it("is unknown while nobody hears of its node, and is told of again when that changes", () => {
+  it("is unknown while its node is unresponsive, and is resent when that changes", () => {
     const objects = new Objects(0)
     put(objects, node("node-1", "True"))
     put(objects, pod("a", { spec: { nodeName: "node-1" }, status: running(started, true) }))
@@ -159,7 +159,7 @@ describe("how a Pod looks", () => {
   })
 })
 
-describe("how a Deployment looks", () => {
+describe("a Deployment's status", () => {
   const deployment = (status: JsonObject, replicas = 3): JsonObject => ({
     apiVersion: "apps/v1",
     kind: "Deployment",
@@ -196,8 +196,8 @@ describe("how a Deployment looks", () => {
   })
 })
 
-describe("what is told", () => {
-  it("is a frame's worth, what is watched first, the rest in its turn, and each object once", () => {
+describe("changed objects", () => {
+  it("are sent once each, within the frame limit, watched ones first and the rest in order", () => {
     const objects = new Objects(0)
     for (let i = 0; i < 1_000; i++) put(objects, pod(`p-${String(i).padStart(3, "0")}`))
     const frames: Told[] = []
@@ -212,7 +212,7 @@ describe("what is told", () => {
     expect(Math.max(...frames.map((told) => JSON.stringify(told.pods).length))).toBeLessThan(66_000)
   })
 
-  it("leaves out what came and went between two frames but for its key", () => {
+  it("report only the key of an object created and deleted between two frames", () => {
     const objects = new Objects(0)
     put(objects, pod("a"))
     objects.note(change("pods/default/a", undefined, pod("a")))
@@ -220,7 +220,7 @@ describe("what is told", () => {
     expect(objects.take([]).gone).toEqual([])
   })
 
-  it("tells of a Service again when its EndpointSlices change", () => {
+  it("include a Service when its EndpointSlices change", () => {
     const objects = new Objects(0)
     put(objects, {
       apiVersion: "v1",
@@ -265,7 +265,7 @@ describe("what is told", () => {
     [{ a: "1" }, "1 key"],
     [{ a: "1", b: "2" }, "2 keys"],
     [{}, "0 keys"],
-  ])("counts the keys of a ConfigMap: %j", (data, summary) => {
+  ])("summarize a ConfigMap by its number of keys: %j", (data, summary) => {
     const objects = new Objects(0)
     put(objects, { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a", namespace: "default" }, data })
     expect(objects.take([]).resources).toMatchObject([{ summary }])
@@ -274,7 +274,7 @@ describe("what is told", () => {
   it.each([
     ["Deployment", "deployment.kubernetes.io/revision", "3"],
     ["DaemonSet", "deprecated.daemonset.template.generation", "3"],
-  ])("tells at which version of its template a %s is", (kind, annotation, value) => {
+  ])("include the template revision of a %s", (kind, annotation, value) => {
     const objects = new Objects(0)
     put(objects, {
       apiVersion: "apps/v1",
@@ -286,14 +286,14 @@ describe("what is told", () => {
     expect(objects.take([]).resources).toMatchObject([{ revision: 3 }])
   })
 
-  it("takes a mirror Pod's Node for no controller of siblings", () => {
+  it("do not treat a mirror Pod's Node as its controller", () => {
     const kept = (kind: string): JsonObject =>
       pod("a", { metadata: { ownerReferences: [{ kind, uid: "u", controller: true }] } })
     expect(told(kept("Node")).pods).toMatchObject([{ owner: "", mirror: true }])
     expect(told(kept("ReplicaSet")).pods).toMatchObject([{ owner: "u", mirror: false }])
   })
 
-  it("names the addresses behind a Service that are no Pod's", () => {
+  it("list a Service's endpoint addresses that are not Pods", () => {
     const objects = new Objects(0)
     put(objects, {
       apiVersion: "v1",
@@ -315,7 +315,7 @@ describe("what is told", () => {
     ])
   })
 
-  it("names what lies under its group in the store by its plural alone", () => {
+  it("use the plural alone as the key of a built-in kind stored under its group", () => {
     const objects = new Objects(0)
     objects.note(
       change("apiextensions.k8s.io/customresourcedefinitions/a.b", {
@@ -327,7 +327,7 @@ describe("what is told", () => {
     expect(objects.take([]).resources).toMatchObject([{ key: "customresourcedefinitions/a.b", simulated: true }])
   })
 
-  it("takes custom resources for what they are, whatever they are called", () => {
+  it("treat custom resources as such, even if named like a built-in kind", () => {
     const objects = new Objects(0)
     for (const kind of ["Pod", "Node", "Service"])
       objects.note(

@@ -9,7 +9,7 @@ import type { NodeView, PodView, ResourceView } from "../../protocol/protocol.ts
 import { viewResource } from "./resource-view.ts"
 import { isCustom, pageKey } from "../../cluster/store-keys.ts"
 
-/** What a frame tells of objects. */
+/** The object changes in one frame. */
 export interface Told {
   readonly nodes: readonly NodeView[]
   readonly pods: readonly PodView[]
@@ -19,14 +19,14 @@ export interface Told {
 
 const nodeLeases = "leases/kube-node-lease/"
 
-/** The most objects of one frame, and the most that they may take, in characters: the rest comes with the next. */
+/** Limits on one frame's objects, by count and by characters. The rest follow in the next frame. */
 const objectsMax = 500
 const sizeMax = 64_000
 const goneMax = 2_000
 
 /**
- * The store's objects as the page is to see them: it keeps what changed and was not told yet, each object once, in the order in which
- * they first changed. It costs what changes, not what there is.
+ * The page's copy of the objects in etcd. It queues each changed object once, in the order of its first change.
+ * The cost is proportional to the changes, not to the number of objects.
  */
 export class Objects {
   readonly #epochMicros: number
@@ -34,9 +34,9 @@ export class Objects {
   readonly #leases = new Map<string, JsonObject>()
   /** The EndpointSlices of each Service, by the Service's key. */
   readonly #slices = new Map<string, Map<string, JsonObject>>()
-  /** Keys of Pods by their node: how they look hangs on how it is. */
+  /** Pod keys by node name, because a Pod's displayed status depends on its node's. */
   readonly #podsOn = new Map<string, Set<string>>()
-  /** Keys of Pods that are ready and to stay, outside kube-system. */
+  /** The keys of ready, non-terminating Pods outside kube-system. */
   readonly #ready = new Set<string>()
   #changed = new Set<string>()
   #gone = new Set<string>()
@@ -49,7 +49,7 @@ export class Objects {
   note({ key: stored, object, before }: ObjectChange): void {
     const either = object ?? before
     const key = pageKey(stored)
-    // A custom resource may be called a Pod, too.
+    // A custom resource's kind may also be "Pod".
     const kind = isCustom(key) ? "" : either?.["kind"]
     const name = nameOf(either)
     if (kind === "Event") return
@@ -66,9 +66,7 @@ export class Objects {
     ;(object ? this.#changed : this.#gone).add(key)
   }
 
-  /**
-   * Another moment of the world: `objects` are all that there are. What differs from the objects before has changed.
-   */
+  /** Replaces all objects after a seek. Those that differ from before are marked as changed. */
   turnTo(objects: readonly ObjectChange[]): void {
     const there = new Set<string>()
     for (const change of objects) {
@@ -106,18 +104,18 @@ export class Objects {
     )
   }
 
-  /** How many Pods are ready and to stay, outside kube-system. */
+  /** The number of ready, non-terminating Pods outside kube-system. */
   get ready(): number {
     return this.#ready.size
   }
 
-  /** Whether nobody has heard of a node for a grace period. */
+  /** Whether a node is Unknown, because it sent no heartbeat for the grace period. */
   isUnknown(node: string): boolean {
     const known = this.#all.get(`nodes/${node}`)
     return known !== undefined && nodeStatus(known) === "unknown"
   }
 
-  /** What changed and was not told yet, as much as a frame may hold; what is watched comes first. */
+  /** Takes the changes not yet sent, up to a frame's limit. Watched objects come first. */
   take(watched: readonly string[]): Told {
     const told = { nodes: [] as NodeView[], pods: [] as PodView[], resources: [] as ResourceView[] }
     let size = 0
@@ -202,7 +200,7 @@ export class Objects {
   }
 }
 
-/** Whether a Pod counts as one of those that work: it is ready, is to stay, and is no part of the cluster itself. */
+/** Whether a Pod is ready, not terminating and outside kube-system. */
 function isReady(pod: JsonObject): boolean {
   if (textAt(pod, "metadata", "namespace") === "kube-system" || textAt(pod, "metadata", "deletionTimestamp") !== "")
     return false

@@ -7,7 +7,7 @@ import { assumptionOf } from "../../containers/images/stand-in-ports.ts"
 import { cellOf } from "./table-cells.ts"
 import type { Look, PodView } from "../../protocol/protocol.ts"
 
-/** A Pod as the cluster believes it to be. `nodeUnknown`: nobody has heard of its node for a grace period. */
+/** A Pod as the API reports it. `nodeUnknown` means that its node sent no heartbeat for the grace period. */
 export function viewPod(key: string, pod: Pod, epochMicros: number, nodeUnknown: boolean): PodView {
   const { metadata, spec, status } = pod
   const mirror = controllerOf(pod)?.kind === "Node"
@@ -32,7 +32,10 @@ export function viewPod(key: string, pod: Pod, epochMicros: number, nodeUnknown:
   }
 }
 
-/** Model time of an object's instant; its whole second may lie before the world's beginning. */
+/**
+ * Converts a timestamp to simulated time. It is clamped at 0, because rounding to whole seconds may put it before the
+ * start.
+ */
 export const modelTime = (time: string | undefined, epochMicros: number): Micros =>
   Math.max(0, (parseInstant(time ?? "") ?? epochMicros) - epochMicros) as Micros
 
@@ -47,10 +50,13 @@ function lookOf(pod: Pod, nodeUnknown: boolean): Look {
   return status.phase === "Running" ? "notReady" : "starting"
 }
 
-/** Waiting for what a kubelet waits for as things go well. */
+/** The waiting reasons of a normal startup. */
 const wellWaits: readonly string[] = ["ContainerCreating", "PodInitializing"]
 
-/** A container that ended badly, or waits for a reason that is a complaint: CrashLoopBackOff, ErrImagePull, CreateContainerConfigError … */
+/**
+ * Whether a container exited with an error or is waiting because of one: CrashLoopBackOff, ErrImagePull,
+ * CreateContainerConfigError …
+ */
 function isInTrouble({ state }: ContainerStatus): boolean {
   const { waiting, terminated } = state ?? {}
   if (terminated) return terminated.exitCode !== 0

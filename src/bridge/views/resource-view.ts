@@ -37,7 +37,7 @@ export function viewResource(
     summary: known ? summaryOf(known, object) : "",
     createdAt: modelTime(metadata.creationTimestamp, epochMicros),
     deleting: metadata.deletionTimestamp !== undefined,
-    // Of custom resources nobody else knows what is to become of them.
+    // Only their own controllers act on custom resources, so they never count as unsimulated.
     simulated: known?.simulated ?? true,
     ...(known?.subresources.includes("scale")
       ? { replicas: numberAt(object as unknown as JsonObject, "spec", "replicas") }
@@ -50,7 +50,7 @@ export function viewResource(
 const revisionOf = ({ metadata: { annotations = {} } }: ApiObject): number =>
   Number(annotations[revisionAnnotation] ?? annotations[templateGeneration] ?? 0)
 
-/** Columns whose cells say it, joined, and what to write behind; other kinds say nothing but their name. */
+/** For each kind, the printer columns of its summary, their separator and a suffix. Other kinds have no summary. */
 const summaries: Readonly<
   Record<
     string,
@@ -133,7 +133,10 @@ function lookOf(
   }
 }
 
-/** Failed: it can't make Pods, or makes no progress. Starting: a rollout is under way. Not ready: it was complete, and Pods have gone since. */
+/**
+ * Failed: it cannot create Pods or makes no progress. Starting: a rollout is in progress. Not ready: it has lost Pods
+ * since its rollout completed.
+ */
 function lookOfDeployment(object: JsonObject): Look | "none" {
   const wanted = numberAt(object, "spec", "replicas")
   const at = (key: string): number => numberAt(object, "status", key)
@@ -156,7 +159,9 @@ const conditionOf = (object: JsonObject, type: string): JsonObject | undefined =
 
 const isTrue = (object: JsonObject, type: string): boolean => textAt(conditionOf(object, type), "status") === "True"
 
-/** The Pods behind a Service, each once, in the order of their keys. An endpoint whose readiness nobody knows counts as ready (EndpointConditions). */
+/**
+ * The distinct Pods behind a Service, sorted by key. An unset `ready` condition counts as ready (EndpointConditions).
+ */
 function endpointsOf(slices: readonly JsonObject[]): readonly EndpointView[] {
   const found = new Map<string, EndpointView>()
   for (const slice of slices)
@@ -169,7 +174,7 @@ function endpointsOf(slices: readonly JsonObject[]): readonly EndpointView[] {
   return [...found.values()].sort((a, b) => (a.pod < b.pod ? -1 : 1))
 }
 
-/** Addresses of endpoints that are no Pod's. */
+/** The addresses of endpoints that are not Pods. */
 function podlessOf(slices: readonly JsonObject[]): readonly string[] {
   const found = slices.flatMap((slice) =>
     listAt(slice, "endpoints").filter((endpoint) => textAt(endpoint, "targetRef", "kind") !== "Pod"),

@@ -3,7 +3,7 @@ import type { Kind } from "../../api/kind.ts"
 import type { ApiObject } from "../../api/meta.ts"
 import { assert } from "../../base/assert.ts"
 
-/** What `kubectl get` prints of an object under that heading; ages are not for here. */
+/** The cell that `kubectl get` prints for an object under a heading. Not valid for age columns. */
 export function cellOf<T extends ApiObject>(kind: Kind<T>, heading: string, object: T): string {
   const column = kind.columns.find(({ name }) => name === heading)
   assert(column, `${kind.kind} has no column ${heading}`)

@@ -15,7 +15,7 @@ import {
 import type { Action, MachineAction, TopologyAction } from "../../protocol/protocol.ts"
 import type { RefusalReason } from "../../protocol/refusal.ts"
 
-/** To whom an input goes; 0 is the fabric. */
+/** An input and its recipient. Actor 0 is the network fabric. */
 interface Addressed {
   readonly to: ActorId
   readonly body: Body
@@ -23,7 +23,10 @@ interface Addressed {
 
 type Answer = Addressed | { readonly refused: RefusalReason }
 
-/** The input that does what the learner asks for, in a world of these hosts that was given these inputs; or why there is none. */
+/**
+ * Converts a learner's action to an input, given the world's hosts and earlier inputs. Returns a reason if it is
+ * refused.
+ */
 export function inputOf(action: Action, hosts: readonly Member[], given: readonly Pick<Input, "body">[] = []): Answer {
   if (isTrafficInput(action)) return ofTraffic(action, hosts, given)
   return isOfTopology(action) ? ofTopology(action, hosts) : ofMachine(action, hosts)

@@ -15,7 +15,7 @@ const cellsOf = (findings: Findings): readonly string[] => abilities.map((abilit
 const nameOf = ({ part }: Survey): string =>
   part ? `${part.name} ${part.how} for ${part.micros / 1_000_000} s` : "nothing"
 
-it("what stops with each part of a cluster, and what goes on, is found out by trying it in worlds of which this one notices nothing", async () => {
+it("measures the impact of each component's failure in scratch worlds, without changing the history", async () => {
   const chronicle = await openChronicle(defaultTopology, 1)
   await runTo(chronicle, seconds(60))
   const hash = await chronicle.hash()
@@ -38,13 +38,13 @@ it("what stops with each part of a cluster, and what goes on, is found out by tr
     node-1 down for 75 s                    yes        yes        yes        yes        yes        yes
     coredns hung for 3 s                    yes        yes        yes        yes        yes        -"
   `)
-  // Asked of one part it is that one alone, and nothing is kept for others.
+  // A request for one component measures only that one, and ends the series.
   const { survey } = await surveyor.tell({ type: "survey", id: 1, of: "first", part: "kube-scheduler" })
   expect([survey && nameOf(survey), await ask("next")]).toEqual(["kube-scheduler stopped for 3 s", undefined])
   expect(await chronicle.hash()).toBe(hash)
 }, 300_000)
 
-it("all of it works again when every part has been away and is back", async () => {
+it("every capability works again after each component has failed and recovered", async () => {
   const chronicle = await openChronicle(defaultTopology, 1)
   await runTo(chronicle, seconds(60))
   const give = async (deeds: readonly MachineDeed[], micros: Micros): Promise<void> => {

@@ -12,18 +12,18 @@ import { localOf, type Chronicle } from "../history/history.ts"
 import type { Engine } from "../shards/sharded-world.ts"
 import type { Survey, SurveyAnswer, SurveyOrder } from "../../protocol/survey.ts"
 
-/** Between two turns of others, in events. */
+/** The number of events to run before yielding to other tasks. */
 const eventsPerTurn = 200
 
 /**
- * Finds out what works in the world that is shown by trying it, in second worlds that part from this moment: nothing that is done there happens
- * here.
+ * Measures which capabilities work by trying them in scratch worlds forked at the current time. The current world is
+ * unaffected.
  */
 export class Surveyor {
   readonly #chronicle: Chronicle
-  /** Lets whatever else waits have its turn. */
+  /** Yields to other pending tasks. */
   readonly #turn: () => Promise<void>
-  /** The parts that are still to be taken away, and the moment of which is told. */
+  /** The series in progress: its start time and the components still to take down. */
   #row: { readonly at: Micros; readonly parts: AsyncGenerator<Survey> } | undefined
 
   constructor(chronicle: Chronicle, turn: () => Promise<void>) {
@@ -31,7 +31,7 @@ export class Surveyor {
     this.#turn = turn
   }
 
-  /** Answers what is asked; one question after the other. */
+  /** Handles a request. Calls must not overlap. */
   async tell({ id, of, address, part }: SurveyOrder): Promise<SurveyAnswer> {
     const { now } = this.#chronicle
     if (of === "now") return { type: "surveyed", id, at: now, survey: await this.now(address) }
@@ -40,12 +40,15 @@ export class Surveyor {
       this.#row = of === "first" ? { at: now, parts: this.#parts(part) } : undefined
     }
     const next = await this.#row?.parts.next()
-    // Nobody asks for another one behind a certain part.
+    // No "next" follows a request for a single component, so release the series.
     if (part !== undefined) await this.#row?.parts.return(undefined)
     return { type: "surveyed", id, at: this.#row?.at ?? now, survey: next?.done === false ? next.value : undefined }
   }
 
-  /** What works now. Users ask at `address`, where a Service has Pods already; else something is set up for them first. */
+  /**
+   * Measures the current state. Traffic goes to `address`, a Service with Pods; without it, a test workload is deployed
+   * first.
+   */
   async now(address: string | undefined): Promise<Survey> {
     const world = await this.#fork()
     try {
@@ -56,7 +59,7 @@ export class Surveyor {
     }
   }
 
-  /** What still works while each part of the cluster is away, one after the other; or that part alone. */
+  /** Measures what still works while each component is down in turn, or only the named one. */
   async *#parts(only: string | undefined): AsyncGenerator<Survey> {
     const base = await this.#fork()
     try {
@@ -85,7 +88,7 @@ export class Surveyor {
     return this.#chronicle.scratch(this.#chronicle.branch.id, this.#chronicle.now, this.#turn)
   }
 
-  /** Does what a measurement wants, and shows it what came of that. */
+  /** Runs a measurement: performs the actions it yields and passes back the resulting state. */
   async #drive<T>(world: Engine, measuring: Measuring<T>): Promise<T> {
     const lines = new Lines()
     let turn = measuring.next()
@@ -115,7 +118,7 @@ export class Surveyor {
 const laptopIn = ({ hosts }: Kernel): ActorId =>
   actorId((hosts.findIndex(({ spec }) => spec.facts["role"] === "laptop") + 1) as HostId, 1)
 
-/** Does something to the world, and lets so much time go by. */
+/** Performs actions, then runs for `micros`. */
 function* change(deeds: readonly Deed[], micros: Micros): Measuring<void> {
   yield { deeds, micros }
 }
@@ -131,7 +134,7 @@ async function sightOf(world: Engine, lines: Lines): Promise<Sight> {
   }
 }
 
-/** What lines on the laptop have said. */
+/** Collects the output and exit codes of commands on the laptop. */
 class Lines {
   readonly #texts = new Map<string, string>()
   readonly #ended = new Map<string, number>()

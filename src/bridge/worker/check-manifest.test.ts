@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs"
 import { describe, expect, it } from "vitest"
 import { checkText } from "./check-manifest.ts"
 
-/** Severity, path and message of all that is said of a text. */
+/** The severity, path and message of every problem in a text. */
 const said = (text: string): readonly string[] =>
   checkText(text).documents.flatMap(({ problems }) =>
     problems.map(({ severity, path, message }) => `${severity} ${path}: ${message}`),
@@ -13,7 +13,7 @@ const pod = (spec: string, metadata = "name: a"): string =>
 
 const examples = new URL("../../../lessons/examples/", import.meta.url)
 
-describe("checking a text", () => {
+describe("validating a manifest", () => {
   it.each(readdirSync(examples))("finds nothing wrong with the example %s", (file) => {
     expect(
       said(readFileSync(new URL(file, examples), "utf8")).filter((problem) => !problem.startsWith("info")),
@@ -40,17 +40,17 @@ describe("checking a text", () => {
       pod("containers: [{name: a, image: nginx}]", "name: Web"),
       [expect.stringMatching(/^error metadata\.name: Invalid value: "Web": a lowercase RFC 1123 subdomain/)],
     ],
-    ["what is missing", pod("containers: []"), ["error spec.containers: Required value"]],
+    ["a missing field", pod("containers: []"), ["error spec.containers: Required value"]],
     ["an unknown kind", "apiVersion: v1\nkind: Pods", ['error kind: no matches for kind "Pods" in version "v1"']],
     ["no kind", "metadata: {name: a}", ["error apiVersion: apiVersion not set", "error kind: kind not set"]],
     ["no object", "- a\n- b", ["error : invalid object to validate: a manifest must have apiVersion and kind"]],
     [
-      "what is not simulated",
+      "an unsimulated feature",
       pod("containers: [{name: a, image: nginx}], volumes: [{name: v, nfs: {server: a, path: /}}]"),
       ["info spec.volumes[0].nfs: not simulated: no NFS server can run here, so the mount fails"],
     ],
     [
-      "a stand-in",
+      "a placeholder image",
       pod("containers: [{name: a, image: 'example.com/shop:1'}]"),
       [
         "info spec.containers[0].image: this image is not simulated: a placeholder runs instead, unless the lesson declares the image",
@@ -62,27 +62,27 @@ describe("checking a text", () => {
       [expect.stringMatching(/^error items\[0\]\.metadata\.name: Invalid value/)],
     ],
     [
-      "what is wrong in a scenario",
+      "an error in a scenario",
       "apiVersion: orrery.dev/v1alpha1\nkind: Scenario\nmetadata: {name: a}\nspec: {timeline: [{name: b, at: 30, do: {say: c}}]}",
       ["error spec.timeline[0].at: must be a duration such as 90s or 2m, not 30"],
     ],
     [
-      "a key that stands twice",
+      "a duplicate key",
       "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: '1', a: '2'}",
       [expect.stringMatching(/^warning : line 4: .*the last value is used$/)],
     ],
-  ])("says %s", (_, text, problems) => {
+  ])("reports %s", (_, text, problems) => {
     expect(said(text)).toEqual(problems)
   })
 
-  it("says on which line the second of two keys stands", () => {
+  it("reports the line of a duplicate key", () => {
     const { documents } = checkText(
       "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n---\nkind: ConfigMap\napiVersion: v1\nmetadata: {name: b}\ndata:\n  a: '1'\n  a: '2'\n",
     )
     expect(documents[1]?.problems).toMatchObject([{ at: { line: 10, column: 3 } }])
   })
 
-  it("numbers documents as kubectl does, says where they begin, and where the text ends to be YAML", () => {
+  it("numbers documents like kubectl, and reports their first lines and the position of a syntax error", () => {
     const checked = checkText(
       "---\n# nothing\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n---\nkind: [\n",
     )
@@ -90,7 +90,7 @@ describe("checking a text", () => {
     expect(checked.syntax).toMatchObject({ line: 9 })
   })
 
-  it("takes bombs and floods for what they are", () => {
+  it("limits alias bombs and oversized input", () => {
     const bomb = `a0: &a0 x\n${Array.from({ length: 12 }, (_, i) => `a${i + 1}: &a${i + 1} [${Array(9).fill(`*a${i}`).join(", ")}]`).join("\n")}`
     expect(checkText(bomb).syntax).toBeDefined()
     expect(checkText("a".repeat(10_000_000)).syntax).toMatchObject({ line: 1, column: 1 })
@@ -102,7 +102,7 @@ describe("checking a text", () => {
   })
 })
 
-it("a hostile text is judged like any other, and changes nothing outside it", () => {
+it("reports problems in hostile input without side effects", () => {
   const bomb = `a: &a [${"x,".repeat(50)}]\n${"bcdefgh"
     .split("")
     .map((key, i) => `${key}: &${key} [${`*${"abcdefgh"[i]},`.repeat(20)}]`)

@@ -16,16 +16,19 @@ import type { Kernel } from "../../sim/kernel.ts"
 import { hostOf, slotOf, type ActorId } from "../../sim/types.ts"
 import type { Completed, Order } from "../../protocol/protocol.ts"
 
-/** More than these are no help. */
+/** The most completions returned. */
 const candidatesMax = 1_000
 
-/** What may stand at a place of a line of a terminal, of what the cluster and the terminal's machine hold now. Nobody there hears of it. */
+/**
+ * Completes the word at the cursor from the current state of the cluster and the terminal's machine. The simulation is
+ * unaffected.
+ */
 export function completeAt(
   kernel: Kernel,
   terminal: ActorId | undefined,
   { shell, line, cursor }: Extract<Order, { type: "complete" }>,
 ): Pick<Completed, "from" | "candidates"> {
-  // The command that the cursor is in: what lies before a pipe or a semicolon is another one.
+  // Keep only the command at the cursor, without anything before a pipe or semicolon.
   const written = line
     .slice(0, cursor)
     .replace(/^[^]*(?:[|;&(\n]|\bdo\b|\bthen\b)\s*/, "")
@@ -65,10 +68,10 @@ export function completeAt(
   return { from, candidates: candidates.slice(0, candidatesMax) }
 }
 
-/** A shell as its last line has left it, or as it is opened. */
+/** A shell's state after its last command, or its initial state. */
 function shellOn(kernel: Kernel, terminal: ActorId | undefined, shell: string): Shell {
   const host = terminal === undefined ? undefined : kernel.hosts[hostOf(terminal) - 1]
-  // What is entered at a machine's console goes to the machine, whose init hands it on: nobody may have been there yet.
+  // Console input is addressed to the machine, whose init forwards it. The shell process may not exist yet.
   const slot = terminal === undefined ? 0 : slotOf(terminal)
   const actor =
     slot === 0
@@ -80,7 +83,9 @@ function shellOn(kernel: Kernel, terminal: ActorId | undefined, shell: string): 
   )
 }
 
-/** Looks at the files of a terminal's machine from where a shell stands. A machine of another worker shows none. */
+/**
+ * Completes paths on a terminal's machine, relative to the shell's directory. A machine in another worker yields none.
+ */
 function pathsIn(kernel: Kernel, terminal: ActorId | undefined, shell: string): Surroundings["paths"] {
   const host = terminal === undefined ? undefined : kernel.hosts[hostOf(terminal) - 1]
   if (!host || !kernel.owns(host.id)) return () => []
@@ -89,7 +94,7 @@ function pathsIn(kernel: Kernel, terminal: ActorId | undefined, shell: string): 
   return (written) => pathsFrom(folders, written, variables["HOME"] ?? directory)
 }
 
-/** What `kubectl config` says on that machine, whose shells have one home; "" where nothing is configured. */
+/** The output of `kubectl config` on that machine, whose shells share one home directory; "" without a kubeconfig. */
 function configOn(kernel: Kernel, terminal: ActorId | undefined, argv: readonly string[]): string {
   const host = terminal === undefined ? undefined : kernel.hosts[hostOf(terminal) - 1]
   const kubeconfig = host?.disk.view.get(`${laptop.shell("").directory}/.kube/config`)

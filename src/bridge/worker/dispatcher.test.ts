@@ -8,8 +8,8 @@ import type { Frame } from "../../protocol/protocol.ts"
 const conditionOf = ({ hosts }: Frame, name: string): string | undefined =>
   hosts.find((host) => host.name === name)?.condition
 
-describe("the desk", () => {
-  it("keeps what comes while a world boots, and runs the world's first minute", async () => {
+describe("the dispatcher", () => {
+  it("queues requests while a world boots, and runs its first minute", async () => {
     const page = new Page()
     page.order(
       { type: "boot", seed: 1, topology: {} },
@@ -21,7 +21,7 @@ describe("the desk", () => {
     expect((await page.frame()).now).toBe(60_000_000)
   })
 
-  it("keeps its world when another can't be opened", async () => {
+  it("keeps the current world when another cannot be opened", async () => {
     const page = await new Page().boot()
     await page.boot(2, { colour: "red" })
     expect(page.last("refused")).toMatchObject({
@@ -30,7 +30,7 @@ describe("the desk", () => {
     expect((await page.frame()).now).toBe(60_000_000)
   })
 
-  it("lets nothing more happen in a world once another has taken its place", async () => {
+  it("stops running a world once it has been replaced", async () => {
     const page = await new Page().boot()
     page.order({ type: "pace", playing: true, speed: 10 })
     await page.pass(20)
@@ -43,7 +43,7 @@ describe("the desk", () => {
 })
 
 describe("a session", () => {
-  it("rests while it keeps up with the clock", async () => {
+  it("idles while it keeps up with the wall clock", async () => {
     const page = await new Page().boot()
     const before = page.turns[0] ?? 0
     page.order({ type: "pace", playing: true, speed: 1 })
@@ -53,7 +53,7 @@ describe("a session", () => {
     expect((await page.frame()).now).toBeGreaterThan(60_090_000)
   })
 
-  it("does at once what is done in the very moment of a pause", async () => {
+  it("applies an action immediately when it arrives together with a pause", async () => {
     const page = await new Page().boot()
     await page.frame()
     page.order({ type: "pace", playing: true, speed: 1 })
@@ -65,7 +65,7 @@ describe("a session", () => {
     expect(conditionOf(await page.frame(), "node-2")).toBe("down")
   })
 
-  it("refuses what is not there to be acted upon", async () => {
+  it("refuses an action on a missing host or process", async () => {
     const page = await new Page().boot()
     page.order(
       { type: "act", action: { type: "process/start", host: "node-1", process: "etcd" } },
@@ -78,7 +78,7 @@ describe("a session", () => {
     ])
   })
 
-  it("stops for good at a broken invariant, and leaves a recording", async () => {
+  it("stops permanently on a failed assertion, and provides a recording", async () => {
     const page = await new Page().boot(7)
     page.order({ type: "act", action: { type: "host/hang", host: "node-1" } })
     await page.pass()
@@ -96,7 +96,7 @@ describe("a session", () => {
     await page.pass(20)
     expect(page.last("refused")).toEqual({ type: "refused", why: { say: "world/over", about: {} }, next: "stopped" })
     expect((await page.frame()).now).toBe(now)
-    // Another one can be opened: the same world before what was done last.
+    // The same world can be reopened from before the last action.
     const failed = page.last("failed")
     page.order({ type: "open", from: { type: "file", text: JSON.stringify(failed && beforeFailure(failed)) } })
     while (page.last("opened") === undefined) await page.pass(1)
@@ -104,7 +104,7 @@ describe("a session", () => {
     expect((await page.record()).recording["inputs"]).toEqual([])
   })
 
-  it("follows what the learner did while time goes by, hop by hop, and then lets time go on as before", async () => {
+  it("follows an action hop by hop while playing, then resumes normal speed", async () => {
     const page = await new Page().boot()
     page.order({ type: "pace", playing: true, speed: 1 })
     await page.pass(10)
@@ -121,7 +121,7 @@ describe("a session", () => {
     expect(ended).toMatchObject({ playing: true, following: { on: false } })
   })
 
-  it("follows nothing while the clock is stopped, unless it is told to, and ends it with any order about time", async () => {
+  it("follows while paused only on request, and stops following on any playback request", async () => {
     const page = await new Page().boot()
     page.order({ type: "act", action: { type: "process/kill", host: "node-1", process: "kubelet" }, follow: true })
     expect((await page.frame()).following.on).toBe(false)
@@ -131,7 +131,7 @@ describe("a session", () => {
     expect(await page.frame()).toMatchObject({ playing: false, following: { on: false } })
   })
 
-  it("tells a history that its recording leads to, whatever was played, followed, stepped and skipped", async () => {
+  it("produces a history that its recording reproduces, after any playing, following, stepping and skipping", async () => {
     const page = await new Page().boot(5, { nodes: 5 })
     page.order({ type: "pace", playing: true, speed: 300 })
     await page.pass(40)

@@ -13,8 +13,8 @@ import type { Surroundings } from "./environment.ts"
 const isOfLessons = (order: Order): order is LessonOrder => /^(lesson|scenario)\//.test(order.type)
 
 /**
- * Where the page's orders come in: it opens worlds, one after the other, and hands every other order to the one that is open. What
- * comes while a world boots waits for it. A world that can't be opened leaves the one before as it was.
+ * The entry point for the page's requests. It opens worlds one at a time and forwards other requests to the open one.
+ * Requests wait while a world boots. If a world cannot be opened, the previous one stays.
  */
 export class Desk {
   readonly #around: Surroundings
@@ -25,7 +25,7 @@ export class Desk {
   }
 
   take(order: Order): void {
-    // Whoever reads a lesson needs no world.
+    // Lesson requests need no world.
     if (isOfLessons(order)) return this.#read(order)
     this.#session = this.#session.then((session) => {
       if (order.type === "boot") return this.#boot(order, session)
@@ -62,7 +62,7 @@ export class Desk {
     }
   }
 
-  /** What was saved or sent comes from outside: where it can't be opened that is no fault of ours. */
+  /** Saved and shared data is external, so a failure to open it is a refusal, not a bug. */
   async #open({ from }: Extract<Order, { type: "open" }>, before: Session | undefined): Promise<Session | undefined> {
     try {
       const read = await readSource(from)
@@ -75,7 +75,7 @@ export class Desk {
     return before
   }
 
-  /** The world that is open from now on. */
+  /** Returns the session to use from now on, and closes the previous one if it was replaced. */
   #follow(session: Session | undefined, before: Session | undefined): Session | undefined {
     if (session) before?.close()
     return session ?? before

@@ -7,7 +7,7 @@ const hearsNothing: Hear = () => undefined
 const page = { postMessage: (answer: { readonly type: string }) => void answers.push(answer), onmessage: hearsNothing }
 const pings = (): number => answers.filter(({ type }) => type === "ping").length
 
-/** The nodes' worker, which is still being loaded. */
+/** A fake for the nodes' worker, which is still loading. */
 class Second {
   static last: Second | undefined
   onmessage = hearsNothing
@@ -22,7 +22,7 @@ vi.stubGlobal("Worker", Second)
 vi.stubGlobal("location", { href: "", protocol: "https:" })
 afterAll(() => void vi.unstubAllGlobals())
 
-test("an engine answers for itself until its second worker is loaded, and from then on only where that one does", async () => {
+test("the engine answers pings itself until its second worker has loaded, and then only relays that worker's replies", async () => {
   await import("./engine.worker.ts")
   const ping = (): void => page.onmessage({ data: { type: "ping" } })
   page.onmessage({ data: { type: "boot", seed: 1, topology: {}, workers: 2 } })

@@ -2,16 +2,16 @@ import type { Topology } from "../../cluster/topology.ts"
 import type { Answer } from "../../protocol/protocol.ts"
 import type { Shard, ShardSetup } from "../shards/shard.ts"
 
-/** What the engine needs of the worker that it lives in. */
+/** The services that the engine needs from the worker that hosts it. */
 export interface Surroundings {
   readonly answer: (answer: Answer) => void
   readonly wallMillis: () => number
-  /** Calls back soon, after messages that wait. */
+  /** Calls back as soon as pending messages have been handled. */
   readonly soon: (action: () => void) => void
-  /** Calls back in a few milliseconds, when there is nothing to do before. */
+  /** Calls back after a few milliseconds. Used while idle. */
   readonly later: (action: () => void) => void
   /** How many workers share a new world, this one included. */
   readonly workers: (topology: Topology) => number
-  /** The shards of the others. */
+  /** Opens the shards in the other workers. */
   readonly others: (setup: ShardSetup) => readonly Shard[]
 }

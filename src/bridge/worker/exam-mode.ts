@@ -1,4 +1,4 @@
-// Exam mode is enforced here alone: the session refuses orders and redacts frames. The page only picks a layout.
+// Exam mode is enforced only here: the session refuses requests and redacts frames. The page only picks a layout.
 import type { Micros } from "../../base/time.ts"
 import { allowedFeatures, isAllowedInput, type ExamFeature } from "../../scenarios/exam.ts"
 import type { Input } from "../../sim/recording.ts"
@@ -54,7 +54,7 @@ const requiredFeature: Readonly<Record<Exclude<WorldOrder["type"], "play" | "act
   evaluate: "instructor",
 }
 
-/** Whether a student may give this order. */
+/** Whether a student may make this request. */
 export function isAllowedOrder({ allowed, startedAt }: Exam, order: WorldOrder): boolean {
   if (order.type === "play") return isAllowedInput(order.input.type, allowed)
   // Link actions are recorded as network rules.

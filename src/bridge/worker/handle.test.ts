@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { openEngine, type Ping } from "./handle.ts"
 import type { Answer, EngineHandle, Order } from "../../protocol/protocol.ts"
 
-/** A worker that answers the page's pings while it lives. */
+/** A fake worker that answers pings while it is alive. */
 class StandIn {
   readonly orders: (Order | Ping)[] = []
   onmessage: (event: { readonly data: unknown }) => void = () => undefined
@@ -43,7 +43,7 @@ beforeEach(() => {
 })
 afterEach(() => vi.useRealTimers())
 
-test("another engine takes the place of one that does not answer any more, and is asked for frames", async () => {
+test("replaces an engine that stops answering pings, and requests frames from the new one", async () => {
   const engine = open(true)
   await vi.advanceTimersByTimeAsync(60_000)
   expect(told).toEqual([])
@@ -61,13 +61,13 @@ test("another engine takes the place of one that does not answer any more, and i
   expect(workers).toHaveLength(2)
 })
 
-test("an engine that is still being loaded may take its time", async () => {
+test("does not time out an engine that is still loading", async () => {
   open(false)
   await vi.advanceTimersByTimeAsync(600_000)
   expect(workers).toHaveLength(1)
 })
 
-test("an engine that a download blocks is kept, and is watched again afterwards", async () => {
+test("keeps an engine that a download blocks, and monitors it again afterwards", async () => {
   open(false)
   const [worker] = workers as [StandIn]
   worker.onmessage({ data: { type: "ping", blocked: true } satisfies Ping })

@@ -1,28 +1,31 @@
 import type { Micros } from "../../base/time.ts"
 import type { Answer, EngineHandle } from "../../protocol/protocol.ts"
 
-/** The page asks its engine so often whether it lives. */
+/** The interval between liveness pings. */
 const pingMillis = 1_000
-/** One that leaves so many questions unanswered stands still for good. They are counted, not timed: a page that sleeps asks nothing. */
+/**
+ * An engine that misses this many pings is considered hung. Pings are counted, not timed, because a suspended page
+ * sends none.
+ */
 const unansweredMax = 15
 
-/** What the page asks an engine besides orders, and its answer: whatever it is at, it gets to that within moments. */
+/** A liveness ping, and its reply. A healthy engine replies promptly, whatever it is doing. */
 export interface Ping {
   readonly type: "ping"
   /** From the engine: a download blocks it until it sends its next ping. */
   readonly blocked?: true
 }
 
-/** The page's side of an engine that runs in workers as `start` begins them. Another one takes the place of one that stands still. */
+/** Opens an engine in a worker created by `start`, and replaces the worker if it hangs. */
 export function openEngine(start: () => Worker): EngineHandle {
   const listeners = new Set<(answer: Answer) => void>()
   const tell = (answer: Answer): void => {
     for (const listener of listeners) listener(answer)
   }
   let asked = false
-  /** Questions since the last answer; undefined while the worker is being loaded or is blocked, which may take any time. */
+  /** Pings since the last reply; undefined while the worker is loading or blocked, which may take any time. */
   let unanswered: number | undefined
-  /** Workers may break before anybody listens: one that can't be loaded does. */
+  /** An error saved for later listeners. A worker that cannot be loaded fails before any listener is registered. */
   let broken: Answer | undefined
   const begin = (): Worker => {
     const worker = start()

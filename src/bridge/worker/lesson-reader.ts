@@ -9,7 +9,7 @@ import { faultFacts } from "../views/fault-facts.ts"
 import type { LessonAnswer, LessonOrder } from "../../protocol/lesson.ts"
 import { typedCommands } from "../views/typed-commands.ts"
 
-/** Answers what the page asks of lessons and scenarios. */
+/** Handles the page's requests about lessons and scenarios. */
 export function answerLesson(order: LessonOrder): LessonAnswer {
   if (order.type === "scenario/read") {
     const read = readScenario(order.text, (name) => (Object.hasOwn(order.files, name) ? order.files[name] : undefined))

@@ -10,7 +10,7 @@ import type { Compared, Opened, SavedAnswer, Shared, TimelineView } from "../../
 const second = (at: number) => micros(at * 1_000_000)
 const framesOf = (answers: readonly Answer[]): readonly Frame[] => answers.filter((answer) => answer.type === "frame")
 
-/** What the page would have to read after these answers. */
+/** The event lines that the page would show after these responses. */
 function linesOf(answers: readonly Answer[]): readonly Line[] {
   return framesOf(answers).reduce<readonly Line[]>(
     (lines, frame) => [...(frame.retold ? [] : lines), ...frame.lines],
@@ -21,7 +21,7 @@ function linesOf(answers: readonly Answer[]): readonly Line[] {
 const timelineOf = (page: Page): TimelineView | undefined =>
   framesOf(page.answers).findLast(({ timeline }) => timeline)?.timeline
 
-/** Lets wall time go by at a thousandfold speed, then stops; and reads all that there is to tell. */
+/** Plays at 1000× for `millis` of wall time, pauses, and drains the pending frames. */
 async function play(page: Page, millis: number): Promise<Frame> {
   page.order({ type: "pace", playing: true, speed: 1000 })
   await page.pass(millis)
@@ -48,7 +48,7 @@ async function ask<T extends Answer>(page: Page, order: Order, type: T["type"]):
   return page.last<Answer["type"]>(type) as T
 }
 
-/** A world in which node-2 crashed after two minutes, so long ago. */
+/** A world in which node-2 crashed at two minutes, `seconds` ago. */
 async function crashed(seconds = 60): Promise<Page> {
   const page = await new Page().boot()
   await play(page, 60)
@@ -63,7 +63,7 @@ const straight = ({ recording, now }: Recorded): string => {
 }
 
 describe("history", () => {
-  it("is changed on a branch of its own: both branches are what their inputs lead to", async () => {
+  it("forks on a change in the past, and both branches match their inputs", async () => {
     const page = await crashed()
     const first = await page.record()
     const past = await go(page, 90)
@@ -83,7 +83,7 @@ describe("history", () => {
     ])
   })
 
-  it("goes on, where it is played, into the present, and tells no line twice", async () => {
+  it("plays from the past into the present without duplicating event lines", async () => {
     const page = await crashed(20)
     const { end } = await read(page)
     const told = linesOf(page.answers)
@@ -99,7 +99,7 @@ describe("history", () => {
     expect(lines.every(({ event }) => event > 0)).toBe(true)
   })
 
-  it("skips through what is told to what was interesting", async () => {
+  it("skips to an interesting event that is already in the log", async () => {
     const page = await crashed()
     await go(page, 130)
     const marks = linesOf(page.answers).filter(({ interesting, at }) => interesting && at > second(130))
@@ -110,7 +110,7 @@ describe("history", () => {
     expect(marks.some(({ at }) => Math.abs(at - now) < 1_000_000)).toBe(true)
   })
 
-  it("tells what it is up to a fork, and then what is new there", async () => {
+  it("keeps the event lines up to a fork, then logs only the new branch's", async () => {
     const page = await crashed()
     await read(page)
     const told = linesOf(page.answers)
@@ -129,7 +129,7 @@ describe("history", () => {
 })
 
 describe("a seek", () => {
-  it("stops playing, ends what was followed and lets go of a command that runs", async () => {
+  it("pauses, stops following and interrupts a running command", async () => {
     const page = await new Page().boot()
     page.order({ type: "pace", playing: true, speed: 1 })
     await page.pass(10)
@@ -146,7 +146,7 @@ describe("a seek", () => {
     expect(page.last("output")).toBeUndefined()
   })
 
-  it("is given up where another one is wanted: of ten at once the last is obeyed, once", async () => {
+  it("is superseded by a later one: of ten sent together, only the last takes effect", async () => {
     const page = await crashed()
     const before = page.forks
     for (let i = 1; i <= 10; i++) page.order({ type: "seek", at: second(60 + 4 * i) })
@@ -155,14 +155,14 @@ describe("a seek", () => {
     expect(page.forks - before).toBeLessThanOrEqual(2)
   })
 
-  it("before a fork is obeyed, whatever is wanted after it", async () => {
+  it("that precedes a fork is not superseded by a later one", async () => {
     const page = await crashed()
     page.order({ type: "seek", at: second(80) }, { type: "fork" }, { type: "seek", at: second(70) })
     await page.pass(50)
     expect(await page.frame()).toMatchObject({ now: second(70), branch: 2, end: second(80) })
   })
 
-  it("to what is not there is refused, and nothing changes", async () => {
+  it("to an invalid time or branch is refused and changes nothing", async () => {
     const page = await crashed()
     const { hash } = await page.record()
     page.order({ type: "seek", at: second(-1) }, { type: "seek", at: second(1), branch: 7 })
@@ -186,14 +186,14 @@ describe("a seek", () => {
       "branch/none 9",
       "branch/same",
     ])
-    // A page may ask while another world takes the place of the one that it compares.
+    // The page may request a comparison while its world is being replaced.
     expect(page.answers.findLast(({ type }) => type === "refused")).toMatchObject({ compared: true })
     expect((await page.record()).hash).toBe(hash)
   })
 })
 
-describe("a world that was saved", () => {
-  it("is opened where it was left, with the same hash, its branches, and all that was told of it", async () => {
+describe("a saved world", () => {
+  it("reopens at the same time, with the same hash, branches and event lines", async () => {
     const page = await crashed()
     await go(page, 90)
     page.order({ type: "act", action: { type: "host/hang", host: "node-3" } })
@@ -225,7 +225,7 @@ describe("a world that was saved", () => {
     expect((await page.record()).hash).toBe(hash)
   })
 
-  it("is the same moment for whoever gets a link to it, with what its sender looked at", async () => {
+  it("opens from a link at the same time, with the sender's view", async () => {
     const page = await crashed()
     await go(page, 70)
     const view = { selection: "nodes/node-2" }
@@ -240,7 +240,7 @@ describe("a world that was saved", () => {
     expect(await again.record()).toMatchObject({ now: second(70), hash: (await page.record()).hash })
   })
 
-  it("is said to be another one where its history is", async () => {
+  it("reports a history whose hash does not match", async () => {
     const page = await crashed()
     const { saved } = await ask<SavedAnswer>(page, { type: "save", id: 1 }, "saved")
     const again = new Page()
@@ -249,7 +249,7 @@ describe("a world that was saved", () => {
     expect((again.last("opened") as Opened).same).toBe(false)
   })
 
-  it("that can't be read leaves the world that is open alone", async () => {
+  it("leaves the open world unchanged if it cannot be read", async () => {
     const page = await new Page().boot()
     const { saved } = await ask<SavedAnswer>(page, { type: "save", id: 1 }, "saved")
     const bad: readonly unknown[] = [
@@ -273,14 +273,14 @@ describe("a world that was saved", () => {
 })
 
 describe("two branches", () => {
-  it("differ in how long is tolerated, and in the Pods that come of it", async () => {
+  it("differ in tolerationSeconds, and in the resulting Pods", async () => {
     const page = await new Page().boot()
     page.order({ type: "run", run: "1", line: "kubectl apply -f -", stdin: web, follow: false })
     await play(page, 30)
     const { now } = await page.frame()
     const crash = { type: "act", action: { type: "host/crash", host: "node-2" } } as const
     page.order(crash)
-    // It is left before the cluster has noticed: what became of it is found out for the comparison.
+    // Leave the branch before the cluster notices the crash, so that the comparison has to run it further.
     await play(page, 5)
     await go(page, now / 1e6)
     page.order({
@@ -309,7 +309,7 @@ describe("two branches", () => {
     expect(compared.differences.every(({ kind }) => kind !== "Event")).toBe(true)
     expect(compared.ready.map(({ values }) => values.at(-1))).toEqual([3, 2])
     expect((await page.record()).hash).toBe(hash)
-    // What became of a branch that went on for longer is told whole.
+    // A branch that has run further reports its whole curve.
     await go(page, now / 1e6 + 4, 1)
     const early = await ask<Compared>(page, { type: "compare", id: 6, branch: 2 }, "compared")
     expect(early).toMatchObject({

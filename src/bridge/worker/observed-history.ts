@@ -14,10 +14,13 @@ import { Surveyor } from "./capability-survey.ts"
 import type { Compared, TimelineView } from "../../protocol/time.ts"
 import { View } from "../views/cluster-view.ts"
 
-/** Between two timelines that are told, in wall time. */
+/** The shortest wall time between two timeline updates. */
 const timelineMillis = 250
 
-/** A world with its past, and what the page was told of it: whichever moment is shown, nothing is told twice and nothing is left out. */
+/**
+ * A world's history, with the views and logs that the page receives of it. Across seeks, nothing is reported twice or
+ * left out.
+ */
 export class Past {
   readonly chronicle: Chronicle
   readonly journal: Journal
@@ -26,7 +29,7 @@ export class Past {
   readonly historian: Historian
   readonly surveyor: Surveyor
   readonly #archive = new Archive()
-  /** Lets whatever else waits have its turn. */
+  /** Yields to other pending tasks. */
   readonly #turns: () => Promise<void>
   #heard: Heard
   #timeline = { told: "", wallMillis: -Infinity }
@@ -47,12 +50,12 @@ export class Past {
     }
   }
 
-  /** Tells what has happened; `whole`: all of this instant has. */
+  /** Logs what has happened since the last call. `whole` means that the current instant is complete. */
   look(whole: boolean): { readonly interesting: boolean; readonly busy: boolean } {
     return this.view.look(this.chronicle.branch.inputs, whole)
   }
 
-  /** The play, where it is not as it was told; what it has done and may be known stands among the lines. */
+  /** Returns the scenario run if it has changed, and adds its visible steps to the event log. */
   play(): PlayView | null | undefined {
     const { playbill } = this
     const play = playbill.take()
@@ -60,7 +63,7 @@ export class Past {
     return play
   }
 
-  /** Takes an input: on a branch of its own where this is history. */
+  /** Submits an input. In the past, this forks a branch. */
   input(to: ActorId, body: Body): Input {
     const input = this.chronicle.input(to, body)
     this.#turn()
@@ -78,8 +81,9 @@ export class Past {
   }
 
   /**
-   * Shows a moment as far as it is known what led there, and gives the moment to which it then has to be run with somebody who listens.
-   * Undefined where `goesOn` gave it up: then nothing has changed.
+   * Seeks as far towards the target as the event log covers, and returns the time to which the caller must then run
+   * with logging.
+   * Returns undefined, with nothing changed, if `shouldContinue` cancels.
    */
   async seek(wanted: Micros, branch: number, goesOn: () => boolean | Promise<boolean>): Promise<Micros | undefined> {
     const { chronicle } = this
@@ -90,11 +94,11 @@ export class Past {
     return (await chronicle.seek(Math.min(at, known) as Micros, branch, goesOn)) ? at : undefined
   }
 
-  /** The branch that is shown beside another one, at the present moment. */
+  /** Compares the current branch with another at the current time. */
   async compare(branch: number): Promise<Omit<Compared, "type" | "id">> {
     const { branch: shown, branches } = this.chronicle
     const other = branches.find(({ id }) => id === branch)
-    assert(other, "who compares names a branch that is there")
+    assert(other, "the branch to compare must exist")
     return {
       branches: [shown.id, branch],
       ...(await compareAt(
@@ -106,7 +110,7 @@ export class Past {
     }
   }
 
-  /** The timeline where it has changed, a few times a second at most. */
+  /** Returns the timeline if it has changed, at most a few times a second. */
   timeline(wallMillis: number): TimelineView | undefined {
     if (wallMillis - this.#timeline.wallMillis < timelineMillis) return undefined
     const view = viewTimeline(this.chronicle.branches, this.journal.annals)
@@ -116,7 +120,7 @@ export class Past {
     return changed ? view : undefined
   }
 
-  /** What is known of the branch that is shown is told, where it is another one. */
+  /** Switches the event feed to the current branch's log, if the branch has changed. */
   #turn(): void {
     const { branch, branches } = this.chronicle
     const annals = this.#archive.of(branch, branches)

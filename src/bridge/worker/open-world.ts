@@ -11,28 +11,28 @@ import type { Saved } from "../../sim/recording.ts"
 import type { Run, SavedBranch } from "../../protocol/time.ts"
 import { firstMinute } from "./timing.ts"
 
-/** What a world is opened from. */
+/** The parameters for opening a world. */
 export interface Opening {
   readonly seed: number
   readonly topology: JsonObject
   readonly epochMicros: number
   readonly branches: readonly SavedBranch[]
-  /** The branch that is to be shown. */
+  /** The branch to show. */
   readonly branch: number | undefined
-  /** Where it is run at once. */
+  /** The initial fast-forward. */
   readonly start: Run
-  /** How many workers share it, where somebody wants to know whether that shows. */
+  /** Overrides the number of workers, to test that it does not affect the history. */
   readonly workers?: number | undefined
 }
 
-/** A new world. */
+/** The options for a new world. */
 export const openingOf = (
   seed: number,
   topology: JsonObject,
   { start = firstMinute, workers }: { readonly start?: Run | undefined; readonly workers?: number | undefined } = {},
 ): Opening => ({ seed, topology, workers, epochMicros, branches: [], branch: undefined, start })
 
-/** A world that was saved, at the moment at which it was left. */
+/** The options for reopening a saved world at the time it was saved. */
 export const openingOfSaved = ({ seed, topology, epochMicros: epoch, branches, branch, now }: Saved): Opening => ({
   seed,
   topology,
@@ -42,7 +42,7 @@ export const openingOfSaved = ({ seed, topology, epochMicros: epoch, branches, b
   start: { until: now, resume: false },
 })
 
-/** The world at its beginning, in this worker and others; or why it can't be. */
+/** Opens a world at time 0, in this worker and any others, or returns an error. */
 export async function openWorld(
   opening: Opening,
   around: Pick<Surroundings, "workers" | "others">,

@@ -1,14 +1,14 @@
 import type { LessonOrder } from "../../protocol/lesson.ts"
 import type { Order } from "../../protocol/protocol.ts"
 
-/** What is asked of a world that is open. */
+/** A request that needs an open world. */
 export type WorldOrder = Exclude<Order, { readonly type: "boot" | "open" } | LessonOrder>
 
-/** What only looks, and may be done between two seeks. */
+/** Read-only requests, which may run between two seeks. */
 export const looks: readonly Order["type"][] = ["frame", "peek", "check", "complete", "evaluate"]
-/** What is done at a terminal. */
+/** Requests from a terminal. */
 export const terminalOrders: readonly Order["type"][] = ["run", "type", "interrupt", "eof", "edited", "downloaded"]
-/** What would change a world that is still on its way to where it was saved. */
+/** Requests that would change a saved world while it is still being replayed. */
 export const changes: readonly Order["type"][] = [
   "act",
   "play",

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { micros } from "../../base/time.ts"
 import { Lobby } from "./order-queue.ts"
 
-test("a deed that waits while the world hurries holds back neither who saves nor who wants another moment", async () => {
+test("an action that waits for a fast-forward blocks neither a save nor a seek", async () => {
   const taken: string[] = []
   const soon = (): Promise<void> => new Promise((resolve) => setTimeout(resolve))
   const lobby = new Lobby({ hurries: () => true, soon, take: ({ type }) => void taken.push(type) })

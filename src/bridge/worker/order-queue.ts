@@ -1,17 +1,17 @@
 import { looks, type WorldOrder } from "./order-categories.ts"
 
-/** The world for which orders are. */
+/** The session that receives the requests. */
 interface Taker {
-  /** Whether it runs to a moment at full speed, as a new one does through its first minute. */
+  /** Whether it is fast-forwarding to a target time, as a new world does for its first minute. */
   hurries(): boolean
-  /** Lets it run for a moment. */
+  /** Yields, so that the world can run briefly. */
   soon(): Promise<void>
   take(order: WorldOrder): void
 }
 
 /**
- * Holds back actions, and the orders behind them, while the world fast-forwards: their effects would otherwise be
- * over before the user could see them.
+ * Holds back actions, and the requests behind them, while the world fast-forwards.
+ * Otherwise their effects would be over before the user could see them.
  */
 export class Lobby {
   readonly #world: Taker
@@ -28,7 +28,7 @@ export class Lobby {
     if (this.#waiting.length === 1) void this.#admit()
   }
 
-  /** Drops all that waits, without a word. */
+  /** Drops all queued requests without responding. */
   clear(): void {
     this.#waiting.length = 0
   }
@@ -37,7 +37,7 @@ export class Lobby {
     (type === "act" || type === "run") && this.#world.hurries()
 
   async #admit(): Promise<void> {
-    // Who wants another moment has given up the one that the world hurries to.
+    // A seek supersedes the fast-forward, so stop waiting.
     while (this.#waiting.some(this.#wouldPassUnseen) && !this.#waiting.some(({ type }) => type === "seek"))
       await this.#world.soon()
     for (const order of this.#waiting.splice(0)) this.#world.take(order)

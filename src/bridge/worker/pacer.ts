@@ -1,6 +1,8 @@
 import type { Micros } from "../../base/time.ts"
 
-/** How fast model time goes by. The only place where wall time and model time meet. Speeds are model seconds per wall second. */
+/**
+ * Maps wall time to simulated time, and is the only place that does. Speeds are in simulated seconds per wall second.
+ */
 export class Pacer {
   #playing = false
   #speed = 1
@@ -9,7 +11,7 @@ export class Pacer {
   #reached = 0
   readonly #behindMillisMax: number
 
-  /** An engine that lags by more wall time than the last argument is not chased. */
+  /** If the engine lags by more than `behindMillisMax` of wall time, it does not try to catch up. */
   constructor(wallMillis: number, model: Micros, behindMillisMax = 100) {
     this.#behindMillisMax = behindMillisMax
     this.#wallMillis = wallMillis
@@ -20,7 +22,7 @@ export class Pacer {
     return this.#playing
   }
 
-  /** Model seconds per wall second that were lately reached. */
+  /** The speed recently achieved. */
   get reached(): number {
     return this.#playing ? this.#reached : 0
   }
@@ -31,18 +33,18 @@ export class Pacer {
     this.anchor(wallMillis, now)
   }
 
-  /** Counts from here: after a pause, a step or a skip, and when the engine could not keep up. */
+  /** Resets the reference point: after a pause, a step or a skip, and when the engine could not keep up. */
   anchor(wallMillis: number, now: Micros): void {
     this.#wallMillis = wallMillis
     this.#model = now
   }
 
-  /** Where model time should be. */
+  /** The simulated time that corresponds to this wall time. */
   target(wallMillis: number): Micros {
     return Math.floor(this.#model + Math.max(0, wallMillis - this.#wallMillis) * 1000 * this.#speed) as Micros
   }
 
-  /** The engine got to `now`: where it lags by too much it is not chased. */
+  /** Records that the engine reached `now`, and re-anchors if it lags too far. */
   arrived(wallMillis: number, now: Micros): void {
     const elapsed = wallMillis - this.#wallMillis
     if (elapsed > 0) this.#reached = (now - this.#model) / 1000 / elapsed

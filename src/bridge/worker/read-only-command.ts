@@ -10,10 +10,10 @@ import type { Kernel } from "../../sim/kernel.ts"
 import type { Peeked } from "../../protocol/protocol.ts"
 import { resourcesIn } from "../../cluster/served.ts"
 
-/** The most that is told of one line. */
+/** The most characters of output from one command. */
 const textMax = 1_000_000
 
-/** What a line of kubectl that only reads would print now. Nobody in the cluster hears of it; a line that writes is refused by whoever answers here. */
+/** Returns what a read-only kubectl command would print now, without affecting the cluster. Writes are refused. */
 export function peekAt(kernel: Kernel, line: string): Omit<Peeked, "type" | "id"> {
   if (line.length > lineMax) return { text: `a command can have at most ${lineMax} characters\n`, exit: 1 }
   const [program, ...argv] = splitWords(line) ?? []
@@ -23,7 +23,7 @@ export function peekAt(kernel: Kernel, line: string): Omit<Peeked, "type" | "id"
   return { text: text.length > textMax ? `${text.slice(0, textMax)}\n…\n` : text, exit }
 }
 
-/** The store of the world, as a server that has no cache would see it. */
+/** Reads objects directly from etcd, like an API server without a cache. */
 const objectsOf = (kernel: Kernel): StillObjects => ({
   revision: String(storeRevision(kernel)),
   under: (resource, namespace) =>

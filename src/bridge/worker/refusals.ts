@@ -6,24 +6,24 @@ import { changes, terminalOrders, type WorldOrder } from "./order-categories.ts"
 import type { Answer, Order } from "../../protocol/protocol.ts"
 import type { Refused } from "../../protocol/refusal.ts"
 
-/** Why an order is not obeyed, and what can be done about it. */
+/** Why a request is refused, and what the user can do about it. */
 export type Refusal = Pick<Refused, "why" | "next">
 
-/** What a world is when it is told something. */
+/** The session state that decides whether a request is accepted. */
 interface Condition {
   readonly exam: Exam | undefined
   readonly isOver: boolean
-  /** On its way to where it was saved. */
+  /** Whether a saved world is still being replayed. */
   readonly isOpening: boolean
-  /** Characters of the lines and texts that were given so far. */
+  /** The total characters of the commands and texts recorded so far. */
   readonly textSize: number
   readonly chronicle: Pick<Chronicle, "branch" | "branches" | "isFull" | "isHistory">
 }
 
-/** What can be asked of a world that has stopped: how it came to that. */
+/** The requests that a stopped world still accepts. They only read its state and history. */
 const lastOrders: readonly string[] = ["frame", "record", "save", "share", "result"]
 
-/** Why a world can't obey an order; undefined where it can. */
+/** Returns why a request must be refused, or undefined if it is accepted. */
 export function whyNot(
   order: WorldOrder,
   { exam, isOver, isOpening, textSize, chronicle: { branch, branches, isFull, isHistory } }: Condition,
@@ -47,7 +47,7 @@ export function whyNot(
     : undefined
 }
 
-/** The answers to a refused order. A refused command also ends, so that its terminal does not wait for it. */
+/** The responses to a refused request. A refused command also ends, so that its terminal does not wait for it. */
 export function refusalAnswers(refusal: Refusal, order: Order): readonly Answer[] {
   const refused: Refused = {
     type: "refused",
@@ -61,7 +61,7 @@ export function refusalAnswers(refusal: Refusal, order: Order): readonly Answer[
   return [refused, { type: "output", outputs: [{ type: "terminal/end", run: order.run, exit: 1 }] }]
 }
 
-/** What helps who was refused a deed: there is no room for more, or what it was to be done to is gone. */
+/** The hint for a refused action: either a limit was reached, or its target no longer exists. */
 export function nextAfter(order: Order): Pick<Refusal, "next"> {
   if (order.type !== "act") return {}
   if (order.action.type.startsWith("topology/add-")) return { next: "room" }

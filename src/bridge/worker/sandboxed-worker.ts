@@ -1,6 +1,7 @@
 /**
- * Starts a worker of the engine in a frame that has no origin: no program may be loaded as a worker there, but one that is written on the
- * spot may load a script. The build puts the engine beside the page as one.
+ * Starts an engine worker in an iframe that has no origin. Such a frame cannot load a worker from a URL, but an inline
+ * worker
+ * can import a script. The build emits the engine as such a script next to the page.
  */
 export function startSandboxedWorker(): Worker {
   const urlOf = (file: string): string => JSON.stringify(new URL(file, location.href))

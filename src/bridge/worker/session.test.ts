@@ -7,7 +7,7 @@ import { Page } from "../fixtures/page.ts"
 import { web } from "../fixtures/web.ts"
 import type { Answer, Line, PodView, ResourceView, TerminalOutput } from "../../protocol/protocol.ts"
 
-/** What the page would have after all its frames. */
+/** The page's state after all its frames. */
 class Seen {
   readonly pods = new Map<string, PodView>()
   readonly resources = new Map<string, ResourceView>()
@@ -36,7 +36,7 @@ function wordsOf(output: TerminalOutput): string {
     : `document ${output.index}: ${output.status ? textAt(output.status, "message") : "ok"}`
 }
 
-/** Runs a line and lets time go by as fast as it can until nothing interesting comes for a while. */
+/** Runs a command, then plays at 1000× long enough for its effects to settle. */
 async function run(page: Page, line: string, stdin?: string): Promise<Seen> {
   page.order(
     { type: "run", run: "1", line, follow: false, ...(stdin === undefined ? {} : { stdin }) },
@@ -48,7 +48,7 @@ async function run(page: Page, line: string, stdin?: string): Promise<Seen> {
   return new Seen().take(page.answers)
 }
 
-it("a manifest that is applied on the laptop becomes Pods and a Service that leads to them, and is part of the recording", async () => {
+it("a manifest applied on the laptop creates Pods and a Service with endpoints, and replays from the recording", async () => {
   const page = await new Page().boot(1)
   const seen = await run(page, "kubectl apply -f -", web)
   expect(seen.said).toEqual([
@@ -96,7 +96,7 @@ it("a manifest that is applied on the laptop becomes Pods and a Service that lea
   expect("error" in again ? again.error : again.hash()).toBe(hash)
 })
 
-it("what is done while a new world runs its first minute is done at the end of it, where it can be seen", async () => {
+it("an action during a new world's first minute is deferred to its end, where it is visible", async () => {
   const page = await new Page().boot(1)
   page.order(
     { type: "boot", seed: 2, topology: {} },
@@ -108,7 +108,7 @@ it("what is done while a new world runs its first minute is done at the end of i
   expect(page.last("recorded")?.recording).toMatchObject({ seed: 2, inputs: [{ at: headStart + 1 }] })
 })
 
-it("checks and peeks answer by number, and the world does not notice", async () => {
+it("check and peek requests are answered by ID and do not change the history", async () => {
   const page = await new Page().boot(1)
   const { hash } = await page.record()
   page.order(
@@ -161,7 +161,7 @@ it("checks and peeks answer by number, and the world does not notice", async () 
   expect((page.last("recorded") as { recording: { inputs?: unknown } }).recording.inputs).toEqual([])
 })
 
-it("knows the kinds that the cluster was taught: in the editor, in details and where a line is completed", async () => {
+it("custom kinds work in validation, describe and completion", async () => {
   const page = await new Page().boot(1)
   const widget = "apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: one}\nspec: {size: many, colour: red}\n"
   page.order({ type: "check", id: 1, text: widget })
@@ -196,7 +196,7 @@ it("knows the kinds that the cluster was taught: in the editor, in details and w
   expect(page.last("completed")).toMatchObject({ candidates: [{ text: "one" }] })
 })
 
-it("takes no more texts than a recording holds", async () => {
+it("refuses input beyond the recording's text limit", async () => {
   const page = await new Page().boot(1)
   for (let i = 0; i < 23; i++)
     page.order({ type: "run", run: `${i}`, line: "true", stdin: "#".repeat(999_000), follow: false })
@@ -205,7 +205,7 @@ it("takes no more texts than a recording holds", async () => {
   expect(page.last("refused")).toMatchObject({ why: { say: "world/full" }, next: "full" })
 })
 
-it("refuses a text that is too long by name, and ends its line", async () => {
+it("refuses oversized standard input with a reason, and ends the command", async () => {
   const page = await new Page().boot(1)
   page.order({ type: "run", run: "1", line: "kubectl apply -f -", stdin: "a".repeat(2_000_000), follow: false })
   await page.pass()
@@ -213,7 +213,7 @@ it("refuses a text that is too long by name, and ends its line", async () => {
   expect(page.last("output")).toMatchObject({ outputs: [{ type: "terminal/end", run: "1", exit: 1 }] })
 })
 
-it("runs lines at a machine's console in another worker, and ends them where the machine loses its power", async () => {
+it("runs console commands in another worker, and ends them when the machine loses power", async () => {
   const page = await new Page().boot(1)
   page.order(
     { type: "run", run: "a", line: "hostname; systemctl stop kubelet", host: "node-2", follow: false },
@@ -240,7 +240,7 @@ it("runs lines at a machine's console in another worker, and ends them where the
   ])
 })
 
-it("completes what is written at a machine's console, whether or not anybody was there before", async () => {
+it("completes on a machine's console, with or without an existing shell", async () => {
   const page = await new Page().boot(1)
   const completed = async (host: string, line: string): Promise<unknown> => {
     page.order({ type: "complete", id: 1, shell: "s", host, line, cursor: line.length })
@@ -262,7 +262,7 @@ it("completes what is written at a machine's console, whether or not anybody was
   expect(await completed("control-plane", "ls mani")).toEqual(["manifests/"])
 })
 
-it("interrupts a line that runs, by its name; what is for no line is nobody's", async () => {
+it("interrupts a running command by ID, and ignores input for unknown commands", async () => {
   const page = await new Page().boot(1)
   page.order(
     { type: "run", run: "w", line: "kubectl rollout status deploy/nobody --timeout=9m", follow: false },
@@ -288,7 +288,7 @@ it("interrupts a line that runs, by its name; what is for no line is nobody's", 
   ])
 })
 
-/** Runs on from one interesting thing to the next until a line says this; gives all lines up to there. */
+/** Skips from one interesting event to the next until a line has this key. Returns all lines so far. */
 async function skim(page: Page, until: string): Promise<readonly Line[]> {
   const lines = (): readonly Line[] => page.answers.flatMap((answer) => (answer.type === "frame" ? answer.lines : []))
   for (let i = 0; i < 12 && !lines().some(({ say }) => say === until); i++) {
@@ -300,13 +300,13 @@ async function skim(page: Page, until: string): Promise<readonly Line[]> {
       lines()
         .slice(length)
         .some(({ interesting }) => interesting),
-      "a skip stops for nothing",
+      "a skip stopped without an interesting event",
     ).toBe(true)
   }
   return lines()
 }
 
-it("tells how a deleted Pod is replaced, and which part noticed", async () => {
+it("logs how a deleted Pod is replaced, and by which components", async () => {
   const page = await new Page().boot(1)
   const seen = await run(page, "kubectl apply -f -", web)
   const [victim] = [...seen.pods.values()].filter(({ namespace }) => namespace === "default")
@@ -328,7 +328,7 @@ it("tells how a deleted Pod is replaced, and which part noticed", async () => {
   })
 })
 
-it("jumps the silence that Pods tolerate: from a node that nobody hears of to the Pods that leave it", async () => {
+it("skips the idle toleration period between a node becoming unreachable and the eviction of its Pods", async () => {
   const page = await new Page().boot(1)
   await run(page, "kubectl apply -f -", web)
   page.order({ type: "act", action: { type: "host/crash", host: "node-2" } })
@@ -346,7 +346,7 @@ it("jumps the silence that Pods tolerate: from a node that nobody hears of to th
   expect(Math.max(...gaps)).toBeLessThan(305)
 })
 
-it("tells what a watched container wrote, on whichever shard it runs, when there is more of it", async () => {
+it("sends a watched container's log from either shard, and again only when it changes", async () => {
   const page = await new Page().boot(1)
   const seen = await run(page, "kubectl apply -f -", web)
   const [pod] = [...seen.pods.values()].filter(({ namespace }) => namespace === "default")
@@ -359,7 +359,7 @@ it("tells what a watched container wrote, on whichever shard it runs, when there
   expect((await page.frame(key)).objects).toEqual([log])
 })
 
-it("what may stand in a line is told without a trace", async () => {
+it("completes commands without changing the history", async () => {
   const page = await new Page().boot(1)
   await run(page, "mkdir shop; echo a > shop/web.yaml")
   const before = await page.record()
@@ -390,7 +390,7 @@ it("what may stand in a line is told without a trace", async () => {
   expect((await page.record()).hash).toBe(before.hash)
 })
 
-it("names are those of the namespace that the kubeconfig has", async () => {
+it("completes names from the kubeconfig's namespace", async () => {
   const page = await new Page().boot(1)
   await run(page, "kubectl config set-context --current --namespace=kube-system; kubectl get pods")
   page.order(

@@ -32,17 +32,17 @@ import { Timing } from "./timing.ts"
 import { DiagramFeed } from "../views/diagram-feed.ts"
 import { FileFeed } from "../views/file-feed.ts"
 
-/** The longest that the worker runs before it looks at its port, and how often it looks at the clock meanwhile: every so many events. */
+/** The longest that the worker runs before handling messages, and the number of events between checks of the clock. */
 const sliceMillis = 8
 const eventsPerLook = 200
 
-/** A seek on its way: it waits, is being obeyed, or was given up for the one that was ordered right after it. */
+/** A seek in progress: queued, running, or superseded by the seek right after it. */
 interface Seek {
   order: Extract<Order, { type: "seek" }>
   state: "waits" | "obeyed" | "given up"
 }
 
-/** One world of the page and its conversation: orders in, frames out. */
+/** The page's session with one world: it takes requests and produces frames. */
 export class Session {
   readonly #around: Surroundings
   readonly #topology: Topology
@@ -53,12 +53,12 @@ export class Session {
   readonly #diagram: DiagramFeed
   readonly #files = new FileFeed()
   readonly #outbox = new Outbox()
-  /** A world that is on its way to where it was saved. */
+  /** Set while a saved world is being replayed to the time it was saved. */
   #opening: Linked | undefined
-  /** The last seek, while nothing but looks was ordered after it; and the one that is being obeyed. */
+  /** The last seek, as long as only read-only requests have followed it; and the seek that is running. */
   #seek: Seek | undefined
   #obeyed: Seek | undefined
-  /** Characters of the lines and texts that were given so far. */
+  /** The total characters of the commands and texts recorded so far. */
   #textSize: number
   readonly #lobby = new Lobby({
     hurries: () => this.#timing.hurries && !this.#opening,
@@ -67,10 +67,10 @@ export class Session {
   })
   #exam: Exam | undefined
   #running = false
-  /** Nothing happens in this world any more: an assertion failed, or another world took its place. */
+  /** Whether the world has stopped, because an assertion failed or another world replaced it. */
   #over = false
   #telling: Promise<unknown> = Promise.resolve()
-  /** Whatever touches the world goes one after the other. */
+  /** Serializes all access to the world. */
   #turn: Promise<unknown> = Promise.resolve()
 
   private constructor(
@@ -94,7 +94,7 @@ export class Session {
     this.#exam = findExam(opening.branches.flatMap(({ inputs }) => inputs))
   }
 
-  /** Opens a world, or says why it can't be; `from`: what it is opened from, where it was left. */
+  /** Opens a world, or responds with a refusal. `from` is the saved session to restore, if any. */
   static async open(around: Surroundings, opening: Opening, from?: Linked): Promise<Session | undefined> {
     const world = await openWorld(opening, around)
     if ("error" in world) {
@@ -118,7 +118,7 @@ export class Session {
     this.#lobby.enter(order)
   }
 
-  /** What it touches is touched after what is under way. */
+  /** Queues a request behind the work in progress, and merges consecutive seeks. */
   #take(order: WorldOrder): void {
     const seek = order.type === "seek" && this.#whyNot(order) === undefined ? order : undefined
     if (seek && this.#seek && this.#seek.state !== "obeyed") {
@@ -133,14 +133,14 @@ export class Session {
     void this.#serially(() => this.#obey(waits ? this.#taken(waits) : order))
   }
 
-  /** A seek that is being obeyed: one that comes right after it takes its place. */
+  /** Marks a seek as running. A seek that directly follows can still cancel it. */
   #taken(waits: Seek): WorldOrder {
     waits.state = "obeyed"
     this.#obeyed = waits
     return waits.order
   }
 
-  /** Ends this world without a word: another one takes its place. */
+  /** Stops this world silently, because another one replaces it. */
   close(): void {
     this.#over = true
     this.#lobby.clear()
@@ -266,7 +266,7 @@ export class Session {
     this.#past.look(false)
   }
 
-  /** Gives a terminal what was entered there. What is for a line that has ended is nobody's, as keys that were pressed too late. */
+  /** Forwards input to a terminal. Input for a command that has ended is dropped, like keys pressed too late. */
   async #enter(order: TerminalOrder): Promise<void> {
     const terminal =
       order.type === "run"
@@ -282,27 +282,27 @@ export class Session {
     return this.#give({ to: terminal, body: input }, order.type === "run" && order.follow, order)
   }
 
-  /** Tells who directs plays something. */
+  /** Sends an input to the scenario runner. */
   async #play(order: Extract<WorldOrder, { type: "play" }>): Promise<void> {
-    // Who looks back learns what was hidden, and changes nothing by that.
+    // Revealing faults while viewing the past must not fork a branch.
     if (order.input.type === "play/reveal" && this.#chronicle.isHistory) return this.#past.playbill.lift()
     return this.#give(inputOfPlay(order.input, this.#topology), false, order)
   }
 
-  /** Gives something to the world. What a line prints comes with later frames. */
+  /** Submits an input to the world. A command's output arrives with later frames. */
   async #give(wanted: ReturnType<typeof inputOf>, follow: boolean, order: Order): Promise<void> {
     if ("refused" in wanted) return this.#refuse({ why: wanted.refused, ...nextAfter(order) }, order)
     const input = this.#past.input(wanted.to, wanted.body)
     const { at, body } = input
     this.#exam ??= findExam([input])
     this.#textSize += sizeOfInput({ body })
-    // Even while the world is paused what the learner did has happened: one instant goes by.
+    // Handle the action even while paused, which advances time by one microsecond.
     while (await this.#chronicle.advance(at, eventsPerLook));
     if (!this.#timing.skips) this.#past.look(true)
     this.#timing.acted(follow && !this.#whyNot({ type: "follow", on: true }), this.#chronicle.now)
   }
 
-  /** Shows another moment; given up where another one is wanted meanwhile. What was never told on the way there is told. */
+  /** Moves to another time, unless a later seek cancels it. Events on the way that were never logged are logged. */
   async #seekTo({ at, beyond, branch = this.#chronicle.branch.id }: Extract<Order, { type: "seek" }>): Promise<void> {
     this.#drain()
     const wanted = async (): Promise<boolean> => {
@@ -365,11 +365,14 @@ export class Session {
       ...this.#past.journal.take(),
     }
     this.#around.answer(this.#exam ? redactFrame(this.#exam, frame) : frame)
-    // After the frame: whoever waited for it reads the clock.
+    // Send this after the frame, because its recipient reads the page's clock.
     if (reached) this.#around.answer(reached)
   }
 
-  /** Takes what was printed in this shard, where the control plane and the laptop live; of the others a frame tells. */
+  /**
+   * Collects terminal output from this shard, which runs the control plane and the laptop. Other shards are read once
+   * per frame.
+   */
   #drain(): void {
     this.#outbox.add(this.#chronicle.local.kernel.takeOutputs())
   }
@@ -380,7 +383,7 @@ export class Session {
   }
 
   async #save(id: number): Promise<void> {
-    // Who only keeps the world does not move it: amid an instant, as after a step, there is no hash yet.
+    // Saving must not advance the world. In the middle of an instant, as after a step, there is no hash yet.
     const { now, nextAt } = this.#chronicle
     this.#around.answer({
       type: "saved",
@@ -401,7 +404,7 @@ export class Session {
   }
 
   #saved(hash: string | undefined): Saved {
-    // Who saves on the way to where a world was saved saves that.
+    // While a saved world is still being replayed, return its original data.
     if (this.#opening) return this.#opening.saved
     const { branch, now, local, given } = this.#chronicle
     return {
@@ -417,7 +420,7 @@ export class Session {
     }
   }
 
-  /** What needs other worlds to be run is told one after the other: meanwhile this one goes on. */
+  /** Runs queries that need scratch worlds one at a time, while this world keeps running. */
   #tell(order: Extract<Order, { type: "why" | "survey" }>): void {
     const told = this.#telling.then(async () => {
       if (!this.#over)
@@ -430,7 +433,10 @@ export class Session {
     this.#telling = told.catch(this.#fail)
   }
 
-  /** A step or a full slice may end amid an instant, or with one shard behind; a hash is that of the end of an instant. */
+  /**
+   * A hash is defined at the end of an instant. A step or a full slice may stop inside one, or leave a shard behind, so
+   * finish it first.
+   */
   async #hash(): Promise<string> {
     const { now } = this.#chronicle
     if (!this.#over) while (await this.#chronicle.advance(now, eventsPerLook));
@@ -454,7 +460,7 @@ export class Session {
     return recording as unknown as JsonObject
   }
 
-  /** Runs while there is something to run for, a slice at a time. */
+  /** Runs slice after slice while there is a reason to run. */
   #go(): void {
     if (this.#running) return
     this.#running = true
@@ -468,7 +474,10 @@ export class Session {
     this.#around.soon(turn)
   }
 
-  /** Runs for at most {@link sliceMillis}; whether there is a next slice at once, or after a rest because this one kept up with the clock. */
+  /**
+   * Runs for at most {@link sliceMillis}. Returns "more" to continue at once, "rest" if it has caught up with the wall
+   * clock, or "done".
+   */
   async #slice(): Promise<"more" | "rest" | "done"> {
     const timing = this.#timing
     const start = this.#around.wallMillis()
@@ -486,13 +495,13 @@ export class Session {
       if (missed) this.#past.journal.add(this.#chronicle.now, [nothingCame(missed)])
       if (this.#opening && !timing.skips) await this.#opened(this.#opening)
       if (skips && !timing.skips) this.#around.answer({ type: "arrived" })
-      // A chain goes on at once where its next event has happened; else the clock has to catch up.
+      // A followed chain continues at once after its next event. Otherwise wait for the wall clock.
       if (there && !skips && target !== chain?.at) return "rest"
     }
     return "more"
   }
 
-  /** The world is where it was saved: is it the same one? */
+  /** Reports that the replay has reached the saved time, and whether its history matches. */
   async #opened({ saved: { engine, hash, outcomes }, view }: Linked): Promise<void> {
     this.#opening = undefined
     const { local, given } = this.#chronicle

@@ -6,7 +6,7 @@ import type { TerminalInput } from "../../shell/terminal.ts"
 import type { Input } from "../../sim/recording.ts"
 import type { TerminalOrder } from "../../protocol/protocol.ts"
 
-/** The input that an order to a terminal is; or why there is none. */
+/** Converts a terminal request to an input, or returns why it is refused. */
 export function inputOfOrder(
   order: TerminalOrder,
 ): TerminalInput | { readonly refused: Reason<"line/long" | "text/long"> } {
@@ -42,7 +42,7 @@ export function inputOfOrder(
 
 const tooLong = { refused: because("text/long", { max: yamlCharactersMax }) }
 
-/** Characters of the texts of an input: what a recording holds of them is bounded. */
+/** The characters of text in an input, which count towards the recording's limit. */
 export function sizeOfInput({ body }: Pick<Input, "body">): number {
   if (body.type === "play/start") return JSON.stringify(body).length
   const { line, stdin, text } = body as Partial<Record<"line" | "stdin" | "text", unknown>>

@@ -8,15 +8,15 @@ import type { TerminalOutput } from "../../protocol/protocol.ts"
 const out = (run: string, text: string): Json => ({ type: "terminal/out", run, stream: "stdout", text })
 const end = (run: string): Json => ({ type: "terminal/end", run, exit: 0 })
 
-/** All that it gives, an answer after the other. */
+/** Drains the outbox, one response at a time. */
 function answersOf(outbox: Outbox): readonly (readonly TerminalOutput[])[] {
   const answers: (readonly TerminalOutput[])[] = []
   for (let answer = outbox.take(); answer.length > 0; answer = outbox.take()) answers.push(answer)
   return answers
 }
 
-describe("what terminals printed", () => {
-  it("is told in order, an answer's worth at a time, and nothing else is", () => {
+describe("terminal output", () => {
+  it("is sent in order and in bounded batches, without other outputs", () => {
     const outbox = new Outbox()
     outbox.expect("1", 1 as ActorId, micros(0))
     outbox.add([out("1", "a".repeat(60_000)), { type: "other" }, out("1", "b".repeat(60_000)), out("1", "c"), end("1")])
@@ -30,7 +30,7 @@ describe("what terminals printed", () => {
     ])
   })
 
-  it("loses its oldest text, and says so, where nobody takes it; how lines ended stays", () => {
+  it("drops its oldest text with a notice if it is not drained, but keeps exit codes", () => {
     const outbox = new Outbox()
     outbox.expect("0", 1 as ActorId, micros(0))
     outbox.expect("1", 1 as ActorId, micros(0))
@@ -44,18 +44,18 @@ describe("what terminals printed", () => {
     expect(told.filter(({ type }) => type === "terminal/end")).toHaveLength(2)
   })
 
-  it("is told of lines that somebody waits for, and of no others; who has gone elsewhere waits no more", () => {
+  it("is sent only for commands that the page waits for, which a seek abandons", () => {
     const outbox = new Outbox()
     outbox.expect("1", 1 as ActorId, micros(0))
     outbox.add([out("0", "a past one"), out("1", "mine")])
     outbox.abandon()
-    // At the moment that is shown instead it may run, and hold its shell: it can be interrupted.
+    // After the seek the command may still be running and occupy its shell, so it must remain interruptible.
     expect(outbox.terminalOf("1")).toBe(1)
     outbox.add([out("1", "too late"), end("1")])
     expect(answersOf(outbox).flat()).toEqual([out("1", "mine"), { type: "terminal/end", run: "1", exit: 130 }])
   })
 
-  it("ends what runs on a machine that loses its power, and nothing that was entered there later", () => {
+  it("ends the commands on a machine that loses power, but not those entered later", () => {
     const outbox = new Outbox()
     outbox.expect("before", actorId(2 as HostId, 1), micros(10))
     outbox.expect("elsewhere", actorId(3 as HostId, 1), micros(10))

@@ -3,53 +3,59 @@ import type { Micros } from "../../base/time.ts"
 import { hostOf, type ActorId, type HostLost } from "../../sim/types.ts"
 import type { TerminalOutput } from "../../protocol/protocol.ts"
 
-/** The most characters of one answer, and of what waits for one: then the oldest text is left out, and that is said. */
+/** The most characters in one response, and in the queue. Beyond that, the oldest text is replaced with a notice. */
 const answerMax = 64_000
 const waitingMax = 1_000_000
 
 const leftOut = "… (output truncated)\n"
 
-/** So many lines that were abandoned are known. */
+/** The number of abandoned commands that are remembered. */
 const abandonedMax = 100
 
-/** As a shell says of a command that was interrupted, and as ssh says where the other side is gone. */
+/** Exit codes: a shell's for an interrupted command, and ssh's for a lost connection. */
 const interrupted = 130
 const cutOff = 255
 
-/** Where a line was entered, and after which moment. */
+/** The terminal where a command was entered, and the time just before. */
 interface Entered {
   readonly terminal: ActorId
   readonly after: Micros
 }
 
-/** What terminals printed and the page has not been told yet, in order: of lines that the page waits for. A past that is played again prints nothing. */
+/**
+ * Queues terminal output for the page, in order. Only commands that the page waits for are included, so a replay prints
+ * nothing.
+ */
 export class Outbox {
   #waiting: TerminalOutput[] = []
   #size = 0
-  /** Lines that have not ended. */
+  /** Commands that have not ended. */
   readonly #open = new Map<string, Entered>()
 
-  /** Lines that have ended, and whose background jobs may still print. */
+  /** Commands that have ended, but whose background jobs may still print. */
   readonly #withJobs = new Set<string>()
 
   #abandoned: ReadonlyMap<string, Entered> = new Map()
 
-  /** The lines that have not ended, by name. */
+  /** The commands that have not ended, by ID. */
   get running(): ReadonlyMap<string, Entered> {
     return this.#open
   }
 
-  /** The page waits for what this line prints. */
+  /** Registers a command whose output the page waits for. */
   expect(run: string, terminal: ActorId, after: Micros): void {
     this.#open.set(run, { terminal, after })
   }
 
-  /** Where a line runs that has not ended, as far as the page knows: at another moment one that was abandoned may run still, and can be interrupted there. */
+  /**
+   * The terminal of an unfinished command. This includes abandoned ones, which may still be running after a seek and
+   * can be interrupted.
+   */
   terminalOf(run: string): ActorId | undefined {
     return (this.#open.get(run) ?? this.#abandoned.get(run))?.terminal
   }
 
-  /** Takes what the world handed out. */
+  /** Queues the terminal output among the world's outputs. */
   add(outputs: readonly Json[]): void {
     for (const output of outputs) {
       const { type, run } = (output ?? {}) as { readonly type?: string; readonly run?: string }
@@ -63,7 +69,7 @@ export class Outbox {
     if (this.#size > waitingMax) this.#cut()
   }
 
-  /** A machine has lost its power: what was entered there before that has ended. */
+  /** Ends the commands that were entered on a machine before it lost power. */
   #lose({ host, at }: HostLost): void {
     for (const [run, { terminal, after }] of this.#open) {
       if (hostOf(terminal) !== host || at <= after) continue
@@ -72,7 +78,7 @@ export class Outbox {
     }
   }
 
-  /** Another moment is shown, at which these lines don't run: nobody need wait for their end. */
+  /** Ends all open commands after a seek, so that the page does not wait for them. */
   abandon(): void {
     for (const run of this.#open.keys()) this.#push({ type: "terminal/end", run, exit: interrupted })
     this.#abandoned = new Map([...this.#abandoned, ...this.#open].slice(-abandonedMax))
@@ -85,7 +91,7 @@ export class Outbox {
     this.#size += sizeOf(output)
   }
 
-  /** The oldest, as much as an answer may hold. */
+  /** Dequeues the oldest output, up to the limit for one response. */
   take(): readonly TerminalOutput[] {
     let size = 0
     let count = 0
@@ -95,7 +101,7 @@ export class Outbox {
     return this.#waiting.splice(0, count)
   }
 
-  /** Texts go, oldest first; how documents and lines ended stays. */
+  /** Drops text, oldest first. The results of documents and commands are kept. */
   #cut(): void {
     const cut = new Set<string>()
     this.#waiting = this.#waiting.flatMap((output): TerminalOutput[] => {

@@ -5,7 +5,7 @@ import { firstMinute, Timing } from "./timing.ts"
 const at = (second: number): Micros => seconds(second)
 const quiet = { interesting: false, busy: false }
 
-/** A world that has run its first minute and stands still. */
+/** A paused world that has run its first minute. */
 function opened(): Timing {
   const timing = new Timing(() => 0, at(0), firstMinute)
   timing.pace(false, 1, at(0))
@@ -15,7 +15,7 @@ function opened(): Timing {
   return timing
 }
 
-test("what is watched goes by at its own speed, and time stands still where it holds", () => {
+test("a paced run until a condition plays at its own speed, and pauses when the condition is true", () => {
   let wall = 0
   const timing = new Timing(() => wall, at(0), firstMinute)
   timing.pace(false, 1, at(0))
@@ -36,7 +36,7 @@ test("what is watched goes by at its own speed, and time stands still where it h
 })
 
 describe("a skip", () => {
-  it("to a moment says whether time goes on from there, so that who chooses a speed on the way does not stop it", () => {
+  it("to a time reports whether playback will resume, so that changing speed on the way does not pause it", () => {
     const timing = new Timing(() => 0, at(0), firstMinute)
     expect(timing.shown).toMatchObject({ playing: true, skipping: true })
     timing.pace(timing.shown.playing, 10, at(2))
@@ -44,7 +44,7 @@ describe("a skip", () => {
     expect(timing.runs).toBe(true)
   })
 
-  it("to what is interesting ends where that is, or after an hour in vain, and time stands still", () => {
+  it("to an interesting event pauses at that event, or after an hour without one", () => {
     const timing = opened()
     timing.skip("interesting", at(60))
     expect(timing.target(at(60), undefined)).toBe(at(3_660))
@@ -57,7 +57,7 @@ describe("a skip", () => {
     expect(timing.runs).toBe(false)
   })
 
-  it("over what is quiet goes on at the learner's speed where time went by before", () => {
+  it("over idle time resumes at the learner's speed if it was playing", () => {
     const timing = opened()
     timing.pace(true, 5, at(60))
     timing.skip("busy", at(60))
@@ -65,7 +65,7 @@ describe("a skip", () => {
     expect(timing.shown).toMatchObject({ playing: true, skipping: false })
   })
 
-  it("over what is quiet ends after ten minutes in which nothing came", () => {
+  it("over idle time ends after ten minutes without activity", () => {
     const timing = opened()
     timing.skip("busy", at(60))
     expect(timing.target(at(60), undefined)).toBe(at(660))
@@ -74,7 +74,7 @@ describe("a skip", () => {
     expect([timing.skips, timing.runs]).toEqual([false, false])
   })
 
-  it("is not followed by what the learner did before: nothing is followed while the world runs ahead or stands still", () => {
+  it("stops following, and no action is followed while skipping or paused", () => {
     const timing = opened()
     timing.acted(true, at(60))
     expect(timing.follows).toBe(false)

@@ -6,21 +6,23 @@ import { Pacer } from "./pacer.ts"
 import type { Frame } from "../../protocol/protocol.ts"
 import type { Run } from "../../protocol/time.ts"
 
-/** A new world runs its first minute at full speed, so that the page opens on a cluster that beats. */
+/** A new world runs its first minute at full speed, so that the page opens on a running cluster. */
 export const firstMinute: Run = { until: headStart, resume: true }
 
 interface Skip extends Run {
   readonly to: "interesting" | "busy" | "moment" | "condition"
-  /** What is looked for on the way to `until`, and when next. */
+  /** The condition to test on the way to `until`, and the time of the next test. */
   readonly looks?: { readonly holds: () => boolean; next: Micros }
-  /** Whether the way is to be seen: time goes by at a speed, and not as fast as it can. */
+  /** Whether to run at a set speed, so that it can be watched, instead of at full speed. */
   readonly paced?: boolean
 }
 
-/** Between two looks whether a condition holds. */
+/** The interval between tests of a condition. */
 const lookPeriod = 100_000 as Micros
 
-/** What drives a world on: the learner's speed, a skip that runs ahead, or the hops of a chain of causes. One at a time. */
+/**
+ * Decides how far to run, in one mode at a time: playing at the learner's speed, skipping, or following a causal chain.
+ */
 export class Timing {
   readonly #wallMillis: () => number
   readonly #pacer: Pacer
@@ -28,14 +30,14 @@ export class Timing {
   #skip: Skip | undefined
   #follow: { readonly follower: Follower; readonly resume: boolean; pace: number; until: Micros } | undefined
 
-  /** `start`: where a world that was just opened is run at once. */
+  /** `start` is the initial fast-forward of a newly opened world. */
   constructor(wallMillis: () => number, now: Micros, start: Run) {
     this.#wallMillis = wallMillis
     this.#skip = { ...start, to: "moment" }
     this.#pacer = new Pacer(wallMillis(), now)
   }
 
-  /** Whether there is anything to run for. */
+  /** Whether the world should run. */
   get runs(): boolean {
     return this.#skip !== undefined || this.#follow !== undefined || this.#pacer.playing
   }
@@ -44,12 +46,12 @@ export class Timing {
     return this.#skip !== undefined && !this.#skip.paced
   }
 
-  /** Whether the world runs to a moment at full speed. */
+  /** Whether the world is fast-forwarding to a target time. */
   get hurries(): boolean {
     return this.#skip?.to === "moment"
   }
 
-  /** Whether something is still looked for that was to hold. */
+  /** Whether it is running until a condition is true. */
   get awaits(): boolean {
     return this.#skip?.looks !== undefined
   }
@@ -58,11 +60,11 @@ export class Timing {
     return this.#follow !== undefined
   }
 
-  /** What a frame says of it. */
+  /** The playback fields of a frame. */
   get shown(): Pick<Frame, "playing" | "skipping" | "reached" | "following"> {
     const factor = (this.#follow?.pace ?? 0) / 1000
     const following = { on: this.follows, factor, until: this.#follow?.until ?? (0 as Micros) }
-    // Who chooses a speed on the way means how it goes on from there.
+    // During a skip, report whether playback will resume, so that changing speed on the way does not pause it.
     const playing = this.skips ? this.#skip?.resume === true : this.#pacer.playing
     return {
       playing: playing || this.follows,
@@ -72,20 +74,20 @@ export class Timing {
     }
   }
 
-  /** The learner plays, pauses or chooses a speed: that ends what else there was, but for the way to a moment. */
+  /** Plays, pauses or sets the speed. This ends following and any skip, except a fast-forward to a target time. */
   pace(playing: boolean, speed: number, now: Micros): void {
     this.#speed = speed
     this.#skip = this.#skip?.to === "moment" ? { ...this.#skip, resume: playing } : undefined
     this.#settle(playing, now)
   }
 
-  /** Time stands still. */
+  /** Pauses. */
   halt(now: Micros): void {
     this.#skip = undefined
     this.#settle(false, now)
   }
 
-  /** Goes to a moment that lies ahead, and stops there. */
+  /** Fast-forwards to a later time, and pauses there. */
   runTo(until: Micros): void {
     this.#follow = undefined
     this.#skip = { to: "moment", until, resume: false }
@@ -100,7 +102,7 @@ export class Timing {
     this.#follow = undefined
   }
 
-  /** Runs until something holds, and stops there; `speed` times as fast as the clock, or as fast as it can. */
+  /** Runs until a condition is true, then pauses. Runs at `speed`, or else at full speed. */
   runUntil(holds: () => boolean, within: Micros, now: Micros, speed?: number): void {
     this.#follow = undefined
     this.#skip = {
@@ -113,7 +115,10 @@ export class Timing {
     this.#pacer.set(speed !== undefined, speed ?? this.#speed, this.#wallMillis(), now)
   }
 
-  /** Follows what the learner did, until there is no more of it; then time goes on, or stands, as before. Nothing is followed while the world runs ahead. */
+  /**
+   * Follows the effects of the last action until they end, then plays or pauses as before. Ignored during a
+   * fast-forward.
+   */
   follow(on: boolean, now: Micros): void {
     if (!on) return this.#unfollow(now)
     if (this.#skip?.to === "moment") return
@@ -122,12 +127,15 @@ export class Timing {
     this.#follow = { follower: new Follower(this.#wallMillis(), this.#speed), resume, pace: 0, until: now }
   }
 
-  /** The learner did something while time went by: that is followed where it is wanted. Who has stopped the clock looks at it as it stands. */
+  /** Called after an action. Starts following it if requested, unless paused or skipping. */
   acted(follow: boolean, now: Micros): void {
     if (follow && !this.#skip && (this.#follow || this.#pacer.playing)) this.follow(true, now)
   }
 
-  /** How far to run now. `chain` is asked for while {@link follows}. Undefined where what was followed has come to its end. */
+  /**
+   * The time to run to now. `chain` is required while {@link isFollowing}. Returns undefined when the followed chain
+   * has ended.
+   */
   target(now: Micros, chain: Chain | undefined): Micros | undefined {
     const wall = this.#wallMillis()
     if (this.#skip)
@@ -147,7 +155,10 @@ export class Timing {
     return leg.until
   }
 
-  /** The world got to `now` and saw something; what a skip looked for that has ended unsatisfied. `there`: it is where it was asked to run. */
+  /**
+   * Records that the world reached `now`; `atTarget` means that this was its target. If a skip ended without a result,
+   * returns its kind.
+   */
   arrived(
     now: Micros,
     there: boolean,

@@ -4,7 +4,7 @@ import type { Recording } from "../../sim/recording.ts"
 import { Page } from "../fixtures/page.ts"
 import type { Action, Answer } from "../../protocol/protocol.ts"
 
-/** What the page knows of machines after all its frames. */
+/** The worker machines that the page knows after all its frames. */
 function machinesOf(answers: readonly Answer[]): readonly string[] {
   const known = new Map<string, string>()
   for (const answer of answers) {
@@ -22,8 +22,8 @@ async function doing(page: Page, ...actions: readonly Action[]): Promise<readonl
   return machinesOf(page.answers)
 }
 
-describe("machines that come and go", () => {
-  it("take names and addresses that nobody had, and are gone from the picture with their zone", async () => {
+describe("added and removed machines", () => {
+  it("get unused names and addresses, and disappear with their zone", async () => {
     const page = await new Page().boot()
     expect(await doing(page)).toEqual([
       "node-1 zone-a 10.0.16.11",
@@ -48,7 +48,7 @@ describe("machines that come and go", () => {
     ])
   })
 
-  it("are part of the recording, which leads to the same hash", async () => {
+  it("replay from the recording with the same hash", async () => {
     const page = await new Page().boot()
     await doing(page, { type: "topology/add-zone" }, { type: "topology/remove-node", node: "node-1" })
     page.order({ type: "pace", playing: true, speed: 100 })
@@ -67,7 +67,7 @@ it.each<[string, Action]>([
   ["zone/unknown Mars zone-a zone-z", { type: "topology/add-node", zone: "Mars" }],
   ["zone/plane zone-a", { type: "topology/remove-zone", zone: "zone-a" }],
   ["zone/empty zone-x", { type: "topology/remove-zone", zone: "zone-x" }],
-])("is refused with a reason: %s", async (reason, action) => {
+])("refuses an invalid topology change: %s", async (reason, action) => {
   const page = await new Page().boot()
   await doing(page, action)
   const { say = "", about = {} } = page.last("refused")?.why ?? {}
@@ -75,7 +75,7 @@ it.each<[string, Action]>([
   expect((await page.record()).recording["inputs"]).toEqual([])
 })
 
-it("is refused where there are 26 zones, and nothing reaches a machine that is gone", async () => {
+it("refuses a 27th zone, and actions on a removed machine", async () => {
   const page = await new Page().boot()
   await doing(page, ...Array.from({ length: 24 }, (): Action => ({ type: "topology/add-zone" })))
   expect(page.last("refused")).toMatchObject({ why: { say: "zone/many", about: { max: 26 } }, next: "room" })

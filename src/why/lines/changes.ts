@@ -6,7 +6,7 @@ import { linesOfPod } from "./pod.ts"
 import type { Said } from "../said.ts"
 import { linesOfDeployment, linesOfNamespace, linesOfReplicaSet, linesOfSlice } from "./workloads.ts"
 
-/** What a change of an object is worth telling: conditions, phases, taints, leaders and events; nothing for a renewed Lease. */
+/** The event lines for a change: conditions, phases, taints, leaders and Events. A Lease renewal has none. */
 export function linesOfChange(change: ObjectChange): readonly Said[] {
   const { object, before } = change
   switch ((object ?? before)?.["kind"]) {
@@ -105,7 +105,7 @@ function readyOf(node: JsonObject): { readonly status: string; readonly reason: 
   return { status: text(ready?.["status"]), reason: text(ready?.["reason"]), message: text(ready?.["message"]) }
 }
 
-/** The context says who manages the taint, if not the node lifecycle controller. */
+/** The context names the component that manages the taint, unless it is the node lifecycle controller. */
 function aboutTaint(taint: string): Record<string, string> {
   if (taint.startsWith("node.cloudprovider.kubernetes.io/")) return { taint, context: "cloud" }
   return taint.startsWith("ToBeDeletedByClusterAutoscaler:") ? { taint, context: "autoscaler" } : { taint }

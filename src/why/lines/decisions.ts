@@ -3,8 +3,9 @@ import type { Evidence } from "../../sim/types.ts"
 import type { Said } from "../said.ts"
 
 /**
- * What a component says of its own decision, where that is the story: nobody told it to, it noticed. What a decision changes is told by the
- * change itself (`Bound to node-2`), so that only those are here whose reason would else be lost.
+ * The event lines for a decision that a component made on its own observation. Most decisions are already reported by
+ * the change
+ * that they make (`Bound to node-2`), so this covers only those whose reason would otherwise be lost.
  */
 export function linesOfDecision({ say, about, read }: Evidence): readonly Said[] {
   const [{ namespace = "" } = {}] = read

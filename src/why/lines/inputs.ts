@@ -7,7 +7,7 @@ import { hostOf, type HostId } from "../../sim/types.ts"
 import { isTrafficInput, type TrafficInput } from "../../traffic/flows.ts"
 import type { Said } from "../said.ts"
 
-/** Commands of kubectl that only read. */
+/** Read-only kubectl commands. */
 const reading: readonly string[] = [
   "get",
   "describe",
@@ -20,7 +20,7 @@ const reading: readonly string[] = [
   "diff",
 ]
 
-/** What a learner did, in words. `nameOf` gives a host's name by its number. */
+/** The event line for a learner's input. `nameOf` maps a host ID to its name. */
 export function lineOfInput({ to, body }: Pick<Input, "to" | "body">, nameOf: (host: HostId) => string): Said {
   const { type, line = "", process, rule, id = "", zone, node, request } = body as unknown as JsonObject
   if (type === "terminal/line") return lineOfRun(text(line))
@@ -38,11 +38,11 @@ export function lineOfInput({ to, body }: Pick<Input, "to" | "body">, nameOf: (h
   if (zone !== undefined)
     return { say: text(type), about: { zone: text(zone) }, subject: "", tone: "learner", interesting: true }
   if (isTrafficInput(body)) return lineOfTraffic(body)
-  // What belongs to a play is told by the play itself.
+  // The scenario run reports its own steps.
   if (text(type).startsWith("play/"))
     return { say: text(type), about: {}, subject: "", tone: "learner", interesting: false }
   const host = nameOf(hostOf(to))
-  // What goes on in a command that runs is no news of its own.
+  // Input to a running command is not notable by itself.
   if (text(type).startsWith("terminal/"))
     return { say: text(type), about: { host }, subject: `hosts/${host}`, tone: "learner", interesting: false }
   const about = process === undefined ? { host } : { host, process: text(process) }
@@ -86,7 +86,7 @@ function lineOfRequest({ method, path, headers }: HttpRequest): Said {
   }
 }
 
-/** A line that the learner entered on the laptop. */
+/** A command that the learner entered on the laptop. */
 function lineOfRun(line: string): Said {
   const words = line.trim().split(/\s+/)
   return {

@@ -5,7 +5,7 @@ import { linesOfChange } from "./changes.ts"
 import { actorId, type Body, type HostId } from "../../sim/types.ts"
 import { lineOfInput } from "./inputs.ts"
 
-/** What a change is worth: "!" before what is interesting, then the line, its subject and what fills it in. */
+/** Formats a change's lines: "!" if interesting, then the key, tone, subject and values. */
 const told = (key: string, object: JsonObject | undefined, before?: JsonObject): readonly string[] =>
   linesOfChange({ key, object, before, revision: 1 }).map(
     ({ say, subject, about, interesting, tone }) =>
@@ -25,10 +25,10 @@ const containers = (state: JsonObject, restartCount = 0): JsonObject => ({
 })
 const going = { deletionTimestamp: "2026-01-01T12:00:00Z", deletionGracePeriodSeconds: 30 }
 
-describe("what a change of a Pod is worth telling", () => {
+describe("the event lines of a Pod", () => {
   it.each([
-    ["it is made", pod(), undefined, ['pod/created normal pods/b/a {"name":"a"}']],
-    ["it is gone", undefined, pod(), ['pod/gone normal pods/b/a {"name":"a"}']],
+    ["it is created", pod(), undefined, ['pod/created normal pods/b/a {"name":"a"}']],
+    ["it is deleted", undefined, pod(), ['pod/gone normal pods/b/a {"name":"a"}']],
     ["it has a node", pod(), pod({}, { nodeName: "" }), ['!pod/scheduled normal pods/b/a {"name":"a","node":"n"}']],
     [
       "it runs",
@@ -44,12 +44,12 @@ describe("what a change of a Pod is worth telling", () => {
       ['!pod/not-ready warning pods/b/a {"name":"a","node":"n"}'],
     ],
     [
-      "it is to go, and so not ready",
+      "it becomes unready while terminating",
       pod(ready("False"), {}, going),
       pod(ready("True")),
       ['pod/deleting normal pods/b/a {"name":"a","seconds":30}'],
     ],
-    ["it ends because it is to go", pod({ phase: "Succeeded" }, {}, going), pod({ phase: "Running" }, {}, going), []],
+    ["it exits while terminating", pod({ phase: "Succeeded" }, {}, going), pod({ phase: "Running" }, {}, going), []],
     [
       "it has failed",
       pod({ phase: "Failed", reason: "Evicted", message: "why" }),
@@ -57,7 +57,7 @@ describe("what a change of a Pod is worth telling", () => {
       ['!pod/failed warning pods/b/a {"name":"a","reason":"Evicted","message":"why"}'],
     ],
     [
-      "it has done its work",
+      "it has succeeded",
       pod({ phase: "Succeeded" }),
       pod({ phase: "Running" }),
       ['!pod/completed normal pods/b/a {"name":"a"}'],
@@ -69,19 +69,19 @@ describe("what a change of a Pod is worth telling", () => {
       ['!pod/restarted warning pods/b/a {"name":"a","container":"c","count":2}'],
     ],
     [
-      "an image can't be had",
+      "an image cannot be pulled",
       pod(containers({ waiting: { reason: "ErrImagePull", message: "no" } })),
       pod(containers({ waiting: { reason: "ContainerCreating" } })),
       ['!pod/waiting warning pods/b/a {"name":"a","container":"c","reason":"ErrImagePull","message":"no"}'],
     ],
-    ["it waits as it does when all is well", pod(containers({ waiting: { reason: "ContainerCreating" } })), pod(), []],
-    ["nothing of that changes", pod({ phase: "Running", podIP: "10.244.0.3" }), pod({ phase: "Running" }), []],
+    ["a container is being created normally", pod(containers({ waiting: { reason: "ContainerCreating" } })), pod(), []],
+    ["only other fields change", pod({ phase: "Running", podIP: "10.244.0.3" }), pod({ phase: "Running" }), []],
   ])("%s", (_, object, before, lines) => {
     expect(told("pods/b/a", object, before)).toEqual(lines)
   })
 })
 
-describe("what a change of a workload is worth telling", () => {
+describe("the event lines of a workload", () => {
   const deployment = (
     ...conditions: readonly (readonly [type: string, status: string, reason?: string])[]
   ): JsonObject => ({
@@ -137,32 +137,32 @@ describe("what a change of a workload is worth telling", () => {
     ],
     ["a ReplicaSet is scaled", "r", set(2), set(1), ['replicaset/scaled normal r {"name":"web-1","from":1,"count":2}']],
     [
-      "a Service begins to lead somewhere",
+      "a Service gets its first ready endpoint",
       "e",
       slice(true),
       slice(false),
       ['!service/endpoints normal services/b/web {"service":"web","count":1}'],
     ],
     [
-      "it leads to more",
+      "a Service gets another endpoint",
       "e",
       slice(true, true),
       slice(true),
       ['service/endpoints normal services/b/web {"service":"web","count":2}'],
     ],
     [
-      "it leads nowhere",
+      "a Service loses its last ready endpoint",
       "e",
       slice(false),
       slice(true),
       ['!service/endpoints warning services/b/web {"service":"web","count":0,"context":"none"}'],
     ],
-    ["a Service leads to what is no Pod", "e", podless, undefined, []],
+    ["a Service's endpoint is not a Pod", "e", podless, undefined, []],
   ])("%s", (_, key, object, before, lines) => {
     expect(told(key, object, before)).toEqual(lines)
   })
 
-  it("names what an Event is about as the page does, and who reports it", () => {
+  it("uses the page's key for an Event's object, and names the reporting component", () => {
     const event = {
       kind: "Event",
       type: "Warning",
@@ -179,7 +179,7 @@ describe("what a change of a workload is worth telling", () => {
   })
 })
 
-it("a ReplicaSet's decision says what it found: none, one too few, more", () => {
+it("a ReplicaSet's decision distinguishes having no Pods, missing one and missing several", () => {
   const contextOf = (wanted: number, missing: number): unknown =>
     linesOfDecision({
       say: "replicaset/too-few",
@@ -190,7 +190,7 @@ it("a ReplicaSet's decision says what it found: none, one too few, more", () => 
   expect(linesOfDecision({ say: "ttl/cluster-size", about: {}, read: [] })).toEqual([])
 })
 
-it("a line that only reads is no mark on the timeline", () => {
+it("a read-only command gets no mark on the timeline", () => {
   expect(
     ["kubectl get pods", "kubectl describe pod a", "kubectl delete pod a"].map(
       (line) =>

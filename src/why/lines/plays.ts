@@ -3,13 +3,13 @@ import { faultKinds } from "../../scenarios/faults/index.ts"
 import type { CueView, GoalView, PlayView } from "../../scenarios/view.ts"
 import type { Said } from "../said.ts"
 
-/** A line with its moment. */
+/** An event line with its time. */
 export interface Told {
   readonly at: Micros
   readonly line: Said
 }
 
-/** What a play has done and decided, as far as its audience may know. */
+/** The event lines for a scenario run's steps, messages and goal verdicts, without what is hidden from the player. */
 export const linesOfPlay = ({ cues, said, goals }: PlayView): readonly Told[] =>
   [
     ...cues.flatMap(linesOfCue),
@@ -27,7 +27,7 @@ function linesOfCue(cue: CueView): readonly Told[] {
   ]
 }
 
-/** What a cue did; undefined where it only spoke or pointed. */
+/** The line for a timeline step; undefined if it only showed a message or pointed at something. */
 export function lineOfCue({ act, machines, line }: CueView): Said | undefined {
   if (isFault(act)) return byPlay(`fault/${act}`, { on: machines.join(", ") }, subjectOf(machines))
   return line === "" ? undefined : byPlay("play/entered", { line })
@@ -60,7 +60,7 @@ const isFault = (act: CueView["act"]): boolean => (faultKinds as readonly string
 
 const subjectOf = ([first]: readonly string[]): string => (first === undefined ? "" : `hosts/${first}`)
 
-/** A play acts from outside the cluster, as learners do. */
+/** A scenario acts from outside the cluster, so its lines use the learner's tone. */
 const byPlay = (say: string, about: Said["about"], subject = ""): Said => ({
   say,
   about,

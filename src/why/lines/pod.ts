@@ -4,8 +4,9 @@ import type { ObjectChange } from "../../cluster/observe.ts"
 import type { Said } from "../said.ts"
 
 /**
- * What a change of a Pod is worth telling. Interesting is a condition, a phase or a readiness that changes (defaults: what stops "next
- * interesting event"); that it was made or goes is what a decision or a learner's line has told already.
+ * The event lines for a change of a Pod. Changes of condition, phase or readiness are interesting, so they stop "Next
+ * event".
+ * Creation and deletion are not, because a decision or the learner's command has already reported them.
  */
 export function linesOfPod({ key: subject, object, before }: ObjectChange): readonly Said[] {
   const name = nameOf(object ?? before)
@@ -39,7 +40,7 @@ const warning = { tone: "warning" } as const
 
 function linesOfPhase(object: JsonObject, before: JsonObject, say: Say): readonly Said[] {
   const phase = textAt(object, "status", "phase")
-  // A Pod that is on its way out ends as a matter of course.
+  // A terminating Pod is expected to exit.
   if (phase === textAt(before, "status", "phase") || textAt(object, "metadata", "deletionTimestamp") !== "") return []
   switch (phase) {
     case "Running":
@@ -63,7 +64,7 @@ function linesOfReadiness(object: JsonObject, before: JsonObject, say: Say): rea
   const is = readinessOf(object)
   if (is === readinessOf(before)) return []
   if (is === "True") return [say("pod/ready")]
-  // On its way out, or done, it is not ready as a matter of course.
+  // A terminating or finished Pod is expected to be unready.
   const expected =
     textAt(object, "metadata", "deletionTimestamp") !== "" ||
     ["Succeeded", "Failed"].includes(textAt(object, "status", "phase"))
@@ -87,7 +88,7 @@ function linesOfContainers(object: JsonObject, before: JsonObject, say: Say): re
   )
 }
 
-/** What a kubelet waits for as things go well. */
+/** The waiting reasons of a normal startup. */
 const wellWaits: readonly string[] = ["", "ContainerCreating", "PodInitializing"]
 
 function linesOfContainer(container: JsonObject, was: JsonObject | undefined, say: Say): readonly Said[] {

@@ -3,7 +3,7 @@ import { listAt, nameOf, numberAt, textAt } from "../../base/json-path.ts"
 import type { ObjectChange } from "../../cluster/observe.ts"
 import type { Said } from "../said.ts"
 
-/** What a change of a Deployment is worth telling: what its conditions say of the rollout. */
+/** The event lines for a Deployment's rollout, from its conditions. */
 export function linesOfDeployment({ key: subject, object, before }: ObjectChange): readonly Said[] {
   if (!object) return []
   const about = {
@@ -32,7 +32,7 @@ export function linesOfDeployment({ key: subject, object, before }: ObjectChange
   return lines
 }
 
-/** A ReplicaSet's number is its Deployment's business, or the learner's. */
+/** Reports scaling. It is not marked interesting, because the Deployment or the learner initiated it. */
 export function linesOfReplicaSet({ key: subject, object, before }: ObjectChange): readonly Said[] {
   if (!object) return []
   const name = nameOf(object)
@@ -43,7 +43,10 @@ export function linesOfReplicaSet({ key: subject, object, before }: ObjectChange
     : [{ say: "replicaset/scaled", about: { name, from, count: to }, subject, tone: "normal", interesting: false }]
 }
 
-/** To how many Pods a Service leads. Interesting where it begins or ends to lead anywhere. A slice that leads to no Pods (the API servers' own, say) is no controller's finding. */
+/**
+ * Reports the number of a Service's ready Pods, which is interesting when it rises from or falls to zero.
+ * Endpoints that are not Pods, such as the API servers, do not come from a controller and are ignored.
+ */
 export function linesOfSlice({ object, before }: ObjectChange): readonly Said[] {
   const either = object ?? before
   const service = textAt(either, "metadata", "labels", "kubernetes.io/service-name")

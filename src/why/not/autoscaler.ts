@@ -1,7 +1,7 @@
 import { numberAt, textAt } from "../../base/json-path.ts"
 import { conditionOf, isDeleting, reason, sinceOf, type Situation } from "./situation.ts"
 
-/** An autoscaler that can't do its work, or that would have another number of replicas and waits: its conditions say so. */
+/** A HorizontalPodAutoscaler whose conditions show that it cannot scale, or that it is holding back a change. */
 export const autoscaler: Situation = {
   kinds: ["HorizontalPodAutoscaler"],
   reasons(subject, look) {

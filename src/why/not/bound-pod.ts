@@ -14,7 +14,7 @@ import {
 } from "./situation.ts"
 import { volumeWaits } from "./storage.ts"
 
-/** A Pod that has a node and is not ready: nobody there to start it, or what its containers lack. */
+/** A scheduled Pod that is not ready: its kubelet is not reporting, or its containers have problems. */
 export const boundPod: Situation = {
   kinds: ["Pod"],
   reasons(subject, look) {
@@ -43,7 +43,7 @@ function failed({ object, key, name }: Subject): Reason {
   )
 }
 
-/** Conditions that the Pod asks for beside its containers, and that somebody has to set. */
+/** Readiness gates whose conditions are not yet True. */
 function gates({ object, key, name }: Subject, look: Look): readonly Reason[] {
   return listAt(object, "spec", "readinessGates")
     .map((gate) => textAt(gate, "conditionType"))
@@ -55,7 +55,10 @@ function gates({ object, key, name }: Subject, look: Look): readonly Reason[] {
     )
 }
 
-/** No container complains: the kubelet mounts, makes the sandbox or pulls; its Events tell where that fails. */
+/**
+ * No container reports a problem, so the kubelet is mounting volumes, creating the sandbox or pulling. The Pod's Events
+ * show any failure.
+ */
 function starting(subject: Subject, look: Look): Reason {
   const { object, key, name } = subject
   const node = textAt(object, "spec", "nodeName")

@@ -51,7 +51,7 @@ export const pendingLoadBalancer: Situation = {
   },
 }
 
-/** What the cluster autoscaler last said about an unschedulable Pod. */
+/** The cluster autoscaler's latest report on an unschedulable Pod. */
 export const awaitedNode: Situation = {
   kinds: ["Pod"],
   reasons(subject, look) {

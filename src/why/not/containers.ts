@@ -5,7 +5,7 @@ import { seconds, type Micros } from "../../base/time.ts"
 import type { Reason } from "../contract.ts"
 import { clockAt, eventsOf, reason, sinceOf, type EventSeen, type Look, type Subject } from "./situation.ts"
 
-/** What the containers of a Pod lack. While its init containers are not through, the others wait for them. */
+/** Why a Pod's containers are not ready. Until the init containers are done, only those are examined. */
 export function containerReasons(subject: Subject, look: Look): readonly Reason[] {
   const { object, key, name } = subject
   const events = eventsOf(look, subject)
@@ -22,7 +22,7 @@ export function containerReasons(subject: Subject, look: Look): readonly Reason[
   ]
 }
 
-/** An init container has ended well, or, as a sidecar, has started. */
+/** Whether an init container has succeeded or, as a sidecar, has started. */
 const isThrough = (status: JsonObject): boolean => {
   const ended = at(status, "state", "terminated")
   return ended ? numberAt(ended, "exitCode") === 0 : status["started"] === true && status["ready"] === true
@@ -77,7 +77,10 @@ function waits(it: Case, why: string, message: string): readonly Reason[] {
 const firstBackOff = seconds(10)
 const backOffMax = seconds(300)
 
-/** What the registry said, when it was last asked, and when it is asked again: the kubelet's pause doubles with each failure, up to five minutes. */
+/**
+ * Reports the registry's error, the last pull attempt and the next. The kubelet's back-off doubles with each failure,
+ * up to five minutes.
+ */
 function image({ subject: { key }, look, events, status }: Case, message: string): Reason {
   const tries = events.filter((event) => event.reason === "Failed" && event.message.startsWith("Failed to pull image"))
   const last = sinceOf(look, tries.at(-1)?.last ?? "")
@@ -109,7 +112,7 @@ function crashLoop(it: Case, message: string): Reason {
   return ending(it, ended, next)
 }
 
-/** How a container ended: its exit code, or whose doing it was. */
+/** Reports a container's exit code, and the liveness probe that killed it, if any. */
 function ending(
   { subject: { key, name }, look, events, status }: Case,
   ended: JsonObject,
@@ -146,7 +149,7 @@ function ending(
 const lastProbe = (events: readonly EventSeen[], type: "Startup" | "Readiness" | "Liveness"): EventSeen | undefined =>
   events.findLast((event) => event.reason === "Unhealthy" && event.message.startsWith(`${type} probe`))
 
-/** It runs and is not ready: a probe has not been answered well yet, or not any more. */
+/** A running container that is not ready: its probe has not succeeded yet, or is failing. */
 function probes({ subject: { key, name, object }, look, events, status }: Case): readonly Reason[] {
   const container = textAt(status, "name")
   const spec = listAt(object, "spec", "containers").find((each) => each["name"] === container)
@@ -159,7 +162,7 @@ function probes({ subject: { key, name, object }, look, events, status }: Case):
   return spec?.[`${type.toLowerCase()}Probe`] ? [reason("not/probe-due", about, key, { since })] : []
 }
 
-/** The object at a path, where there is one. */
+/** The object at a path, if there is one. */
 const at = (object: JsonObject, ...path: readonly string[]): JsonObject | undefined =>
   path.reduce<JsonObject | undefined>((value, step) => {
     const next = value?.[step]

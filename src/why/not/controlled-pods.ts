@@ -20,7 +20,7 @@ import {
   type Subject,
 } from "./situation.ts"
 
-/** A ReplicaSet or StatefulSet with too few Pods that are ready: those that were not made, and those that wait. */
+/** A ReplicaSet or StatefulSet with too few ready Pods: some have not been created, or are not ready. */
 export const replicaSetPods: Situation = {
   kinds: ["ReplicaSet", "StatefulSet"],
   reasons(subject, look) {
@@ -42,7 +42,7 @@ export const replicaSetPods: Situation = {
   },
 }
 
-/** Members of a StatefulSet come one after the other, unless it says Parallel. */
+/** A StatefulSet creates its Pods one at a time, unless its podManagementPolicy is Parallel. */
 function inOrder({ object }: Subject, pods: readonly JsonObject[]): readonly Reason[] {
   const first =
     textAt(object, "spec", "podManagementPolicy") === "OrderedReady"
@@ -51,7 +51,7 @@ function inOrder({ object }: Subject, pods: readonly JsonObject[]): readonly Rea
   return first ? [reason("not/in-order", { name: nameOf(first) }, keyOf(first))] : []
 }
 
-/** A DaemonSet: the same, and nodes that get none because its template or their taints say so. */
+/** A DaemonSet with too few ready Pods. Also lists the nodes that its template or their taints exclude. */
 export const daemonSetPods: Situation = {
   kinds: ["DaemonSet"],
   reasons(subject, look) {
@@ -106,7 +106,7 @@ export function unready(pods: readonly JsonObject[], look: Look): readonly Reaso
   ])
 }
 
-/** The server refused, in its words; or nobody is there who would make them. */
+/** Why Pods were not created: the controller manager is unavailable, or the API server refused them. */
 function whyNotMade(subject: Subject, look: Look): readonly Reason[] {
   const { object, key } = subject
   const failure = conditionOf(object, "ReplicaFailure")

@@ -20,10 +20,10 @@ import {
 } from "./situation.ts"
 import { podsUsing } from "./storage.ts"
 
-/** Who is to take a finalizer away; others are somebody's own. */
+/** The finalizers that the garbage collector removes. Others belong to their own controllers. */
 const garbageCollectors: readonly string[] = ["foregroundDeletion", "orphan"]
 
-/** An object that is deleted and still there: somebody has to finish something first. */
+/** An object that is marked for deletion but still exists, because a finalizer or its kubelet has not finished. */
 export const deletion: Situation = {
   kinds: "all",
   reasons(subject, look) {
@@ -34,7 +34,7 @@ export const deletion: Situation = {
   },
 }
 
-/** When it was asked to go: a deletionTimestamp lies a grace period ahead. */
+/** When deletion was requested: the deletionTimestamp minus the grace period. */
 function askedAt({ object }: Subject, look: Look): Micros | undefined {
   const until = sinceOf(look, textAt(object, "metadata", "deletionTimestamp"))
   return until === undefined
@@ -73,7 +73,7 @@ function heldBy(subject: Subject, finalizer: string, look: Look): readonly Reaso
   ]
 }
 
-/** What it owns and must see go first. */
+/** The dependents that block its deletion. */
 function dependents({ object, namespace }: Subject, look: Look): readonly JsonObject[] {
   const uid = textAt(object, "metadata", "uid")
   return kept()
@@ -88,7 +88,7 @@ function dependents({ object, namespace }: Subject, look: Look): readonly JsonOb
 const kept = (): readonly string[] =>
   builtinRegistry.kinds.filter(({ view, verbs }) => !view && verbs.includes("delete")).map(({ plural }) => plural)
 
-/** A Pod that ran somewhere goes when its kubelet says that its containers have ended. */
+/** A scheduled Pod is removed only after its kubelet confirms that its containers have stopped. */
 function lastWord(subject: Subject, look: Look): readonly Reason[] {
   const { object, key, name } = subject
   const node = textAt(object, "spec", "nodeName")

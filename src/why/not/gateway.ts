@@ -55,7 +55,7 @@ function controllerDown(look: Look): readonly Reason[] {
   return [reason("not/gateway-controller", {}, key, { reasons: look.waits(key) })]
 }
 
-/** The reasons for which the catalogue says what to change. */
+/** The reasons for which the message catalogue has advice. */
 const explained = ["NotAllowedByListeners", "NoMatchingListenerHostname", "NoMatchingParent", "RefNotPermitted"]
 
 /** An HTTPRoute that is not accepted, or whose Gateway or backends cannot serve it. */

@@ -14,14 +14,14 @@ import {
   type Subject,
 } from "./situation.ts"
 
-/** Conditions that say what the namespace controller found when it last looked. */
+/** The conditions in which the namespace controller reports failures. */
 const findings: readonly string[] = [
   "NamespaceDeletionDiscoveryFailure",
   "NamespaceDeletionGroupVersionParsingFailure",
   "NamespaceDeletionContentFailure",
 ]
 
-/** A namespace that is to go and does not: what is still in it, and what holds that. */
+/** A namespace stuck in Terminating: the objects still in it, and what blocks them. */
 export const namespaceDeletion: Situation = {
   kinds: ["Namespace"],
   reasons(subject, look) {
@@ -59,7 +59,7 @@ export const namespaceDeletion: Situation = {
   },
 }
 
-/** What is in it by looking, what tells of others (Events) aside. */
+/** The objects in the namespace, except Events. */
 function contents({ name }: Subject, look: Look): ReturnType<Look["list"]> {
   const kinds = builtinRegistry.kinds.filter(
     ({ namespaced, view, verbs, kind }) => namespaced && !view && verbs.includes("delete") && kind !== "Event",

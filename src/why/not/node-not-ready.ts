@@ -5,7 +5,7 @@ import type { Reason } from "../contract.ts"
 import type { ProcessSeen, Seen } from "./seen.ts"
 import { clockOf, conditionOf, isDeleting, reason, sinceOf, type Situation } from "./situation.ts"
 
-/** A Node that is not ready: what the cluster knows, and beside it what whoever stands beside the machine sees. */
+/** A Node that is not ready: what the cluster reports, together with the machine's real state. */
 export const nodeNotReady: Situation = {
   kinds: ["Node"],
   reasons(subject, look) {
@@ -30,7 +30,7 @@ export const nodeNotReady: Situation = {
   },
 }
 
-/** Why nothing is heard of a node: its Lease, and the machine as it is. None where its kubelet does its work. */
+/** Why a node sends no heartbeats, from its Lease and the machine's real state. Empty if its kubelet works. */
 export function silentNode(look: Seen, name: string): readonly Reason[] {
   const lease = look.object(`leases/kube-node-lease/${name}`)
   const renewed = textAt(lease, "spec", "renewTime")
@@ -53,7 +53,7 @@ function machineOf(look: Seen, name: string): readonly Reason[] {
   return away.length === 0 && machine.cut ? told(name, "cut") : away
 }
 
-/** That a process of the machine does not run; none where it does. */
+/** Reports that the kubelet or runtime is not running. Empty if it is. */
 function awayOn(look: Seen, name: string, process: "kubelet" | "runtime"): readonly Reason[] {
   const units = process === "kubelet" ? [process] : runtimeUnits
   const away = units.map((unit) => processOn(look, name, unit)).find((each) => each && each.condition !== "running")

@@ -3,10 +3,10 @@ import type { Reason } from "../contract.ts"
 import type { MachineSeen, ProcessSeen, Seen } from "./seen.ts"
 import { clockOf, reason, sinceOf } from "./situation.ts"
 
-/** Nothing is written and nobody hears of anything without these. */
+/** Every component needs these to write and to watch. */
 const everybodyNeeds = ["etcd", "kube-apiserver"] as const
 
-/** Why a part of the control plane does not do its work; undefined where it does. Its Lease tells when it last did. */
+/** Why a control plane component is not working, or undefined if it is. Its Lease shows when it last worked. */
 export function partAtRest(
   look: Seen,
   part: "kube-scheduler" | "kube-controller-manager" | "cloud-controller-manager",
@@ -49,7 +49,7 @@ function resting(look: Seen, machine: MachineSeen, process: ProcessSeen): Reason
   if (process.condition !== "running")
     return reason("not/part", { ...about, context: process.condition }, `hosts/${machine.name}`, { since })
   if (process.leaderless) return reason("not/part", { ...about, context: "leaderless" }, `hosts/${machine.name}`)
-  // Runs and does not lead: whoever held the Lease before may be trusted to be alive until it is over.
+  // It is running but not the leader. The previous holder is presumed alive until the Lease expires.
   const context = holder === "" ? "electing" : "waits"
   return reason("not/part", { ...about, context, name: nameOf(lease) }, `hosts/${machine.name}`, { since })
 }

@@ -18,7 +18,7 @@ import { claimWaits } from "./storage.ts"
 
 const ownScheduler = "default-scheduler"
 
-/** A Pod that no node has: what keeps it out of the line, who does not decide, or what each node has against it. */
+/** An unscheduled Pod: it is gated, its scheduler is unavailable, or every node was rejected. */
 export const pendingPod: Situation = {
   kinds: ["Pod"],
   reasons(subject, look) {
@@ -47,7 +47,10 @@ export const pendingPod: Situation = {
   },
 }
 
-/** What the scheduler found when it last looked: its kept decision, or, after it was started anew, what it wrote on the Pod. */
+/**
+ * The scheduler's last result for the Pod: its in-memory decision or, after a restart, the Pod's PodScheduled
+ * condition.
+ */
 function lastLook(subject: Subject, look: Look): readonly Reason[] {
   const { object, key, name } = subject
   const condition = conditionOf(object, "PodScheduled")
@@ -71,7 +74,7 @@ function lastLook(subject: Subject, look: Look): readonly Reason[] {
   ]
 }
 
-/** Node by node: which plugin would not have the Pod there, in its words; and the room that is being made. */
+/** The plugin and message that rejected each node, and any preemption in progress. */
 function objections({ nominated, victims, rejections }: KeptDecision): readonly Reason[] {
   const room =
     nominated === ""

@@ -14,7 +14,7 @@ import {
   type Subject,
 } from "./situation.ts"
 
-/** A Deployment that has not come to where it is wanted. */
+/** A Deployment whose rollout is not complete. */
 export const rollout: Situation = {
   kinds: ["Deployment"],
   reasons(subject, look) {
@@ -51,7 +51,7 @@ function isComplete(object: JsonObject): boolean {
 const revisionOf = (set: JsonObject): number =>
   Number(textAt(set, "metadata", "annotations", "deployment.kubernetes.io/revision"))
 
-/** How far it is; what its newest ReplicaSet waits for; and what of the old ones it must keep meanwhile. */
+/** The rollout's progress, what blocks its newest ReplicaSet, and why old Pods remain. */
 function progress(subject: Subject, look: Look): readonly Reason[] {
   const { object, key, name } = subject
   const sets = controlledBy(look, "replicasets", subject).toSorted((a, b) => revisionOf(b) - revisionOf(a))
@@ -83,7 +83,7 @@ function progress(subject: Subject, look: Look): readonly Reason[] {
   return [...told, ...heldBack(subject, newest, older, look)]
 }
 
-/** What bounds a rolling update: so many may be missing, so many may be too many. */
+/** The strategy's limits that keep old Pods running: maxUnavailable and maxSurge, or Recreate. */
 function heldBack(
   { object, name, key }: Subject,
   newest: JsonObject,

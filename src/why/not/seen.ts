@@ -9,7 +9,7 @@ import type { Kernel } from "../../sim/kernel.ts"
 import type { AuditEntry } from "../../apiserver/audit.ts"
 import { auditedRequests, isRefused, type AuditedRequest } from "../audit.ts"
 
-/** All that a reason may be made of, at one moment. */
+/** A read-only view of the cluster at one time, from which reasons are derived. */
 export interface Seen {
   readonly now: Micros
   readonly epochMicros: number
@@ -20,15 +20,15 @@ export interface Seen {
   readonly machines: readonly MachineSeen[]
   /** Whether the machine of that name has been removed. */
   isTerminated?(machine: string): boolean
-  /** What the scheduler keeps of its last look at a Pod, by the Pod's uid. */
+  /** The scheduler's last decision for a Pod, by the Pod's UID. */
   decision(uid: string): KeptDecision | undefined
   /** Whether a scheduler with a profile of that name is active. */
   hasScheduler?(name: string): boolean
-  /** The latest request that an API server refused before storage, among those that pass a test. */
+  /** The latest request that an API server refused before storage, among those that match a predicate. */
   refusal(test: (entry: AuditEntry) => boolean): AuditedRequest | undefined
 }
 
-/** A machine as its owner sees it, who stands beside it. */
+/** A machine's real state, which may differ from what the cluster reports. */
 export interface MachineSeen {
   readonly name: string
   readonly condition: "up" | "down" | "hung"
@@ -42,13 +42,13 @@ export interface ProcessSeen {
   readonly name: string
   readonly condition: "starting" | "running" | "hung" | "ended" | "stopped"
   readonly leads?: boolean
-  /** It is a member of the store, and knows of nobody who leads. */
+  /** An etcd member that knows no leader. */
   readonly leaderless?: true
   /** From its log: why it has exited, or why it cannot use the API server or etcd. */
   readonly error?: string
 }
 
-/** What there is to see of a world whose control plane this kernel runs; it reads and never writes. */
+/** Creates a read-only snapshot of the world whose control plane this kernel runs. */
 export function seenIn(kernel: Kernel, machines: readonly MachineSeen[]): Seen {
   return {
     now: kernel.now,

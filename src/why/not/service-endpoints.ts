@@ -6,13 +6,13 @@ import { unready } from "./controlled-pods.ts"
 import { partAtRest } from "./parts.ts"
 import { conditionOf, isDeleting, keyOf, reason, type Look, type Situation, type Subject } from "./situation.ts"
 
-/** A Service that does not lead to all the Pods that it is to lead to. */
+/** A Service whose selector matches no Pods, or whose Pods are not all ready endpoints. */
 export const serviceEndpoints: Situation = {
   kinds: ["Service"],
   reasons(subject, look) {
     const { object, key, name, namespace } = subject
     const selector = labelsAt(object, "spec", "selector")
-    // Whoever made it without a selector keeps its endpoints himself, or, with an external name, needs none.
+    // Without a selector, endpoints are managed manually, or not needed for an ExternalName.
     if (isDeleting(subject) || Object.keys(selector).length === 0) return []
     const all = look.list("pods", namespace)
     const pods = all.filter((pod) => matches(fromMap(selector), labelsAt(pod, "metadata", "labels")))
@@ -30,7 +30,7 @@ export const serviceEndpoints: Situation = {
   },
 }
 
-/** Pods that are ready and that no slice names yet: the EndpointSlice controller writes those. */
+/** Ready Pods that the EndpointSlice controller has not listed yet. */
 function unlisted({ key, name, namespace }: Subject, pods: readonly JsonObject[], look: Look): readonly Reason[] {
   const slices = look
     .list("endpointslices", namespace)
@@ -56,7 +56,7 @@ function unlisted({ key, name, namespace }: Subject, pods: readonly JsonObject[]
   ]
 }
 
-/** The Pod whose labels come nearest to the selector, where any has one of its keys. */
+/** The Pod whose labels best match the selector, if any Pod has one of its keys. */
 function nearest(selector: Labels, pods: readonly JsonObject[]): Record<string, string> {
   let best: { readonly pod: JsonObject; readonly score: number } | undefined
   for (const pod of pods) {

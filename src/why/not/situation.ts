@@ -8,7 +8,7 @@ import type { Reason } from "../contract.ts"
 import type { Said } from "../said.ts"
 import type { Seen } from "./seen.ts"
 
-/** What is asked about. */
+/** The object to diagnose. */
 export interface Subject {
   readonly key: string
   readonly kind: Kind
@@ -17,18 +17,18 @@ export interface Subject {
   readonly namespace: string
 }
 
-/** What is seen, and the reasons of what else waits: those of an object are told once, however many wait for it. */
+/** A cluster snapshot that can also diagnose other objects, without looping on cycles. */
 export interface Look extends Seen {
   waits(key: string): readonly Reason[]
 }
 
-/** A way in which something is not as it is wanted: one value, with the kinds that it can happen to. Pure. */
+/** A pure check for one way in which objects of these kinds can miss their desired state. */
 export interface Situation {
   readonly kinds: readonly string[] | "all"
   reasons(subject: Subject, look: Look): readonly Reason[]
 }
 
-/** More of one sort than these nobody reads; the last says how many there are besides. */
+/** The most reasons of one kind that are listed. A final reason counts the rest. */
 const listedMax = 25
 
 export function reason(
@@ -40,13 +40,13 @@ export function reason(
   return { say, about, subject, tone: "warning", interesting: false, since: more.since, reasons: more.reasons ?? [] }
 }
 
-/** As many as are read, and how many more there are. */
+/** The reasons for the first items, followed by a count of the rest. */
 export function bounded<T>(all: readonly T[], each: (item: T) => readonly Reason[]): readonly Reason[] {
   const shown = all.slice(0, listedMax).flatMap(each)
   return all.length > listedMax ? [...shown, reason("not/more", { count: all.length - listedMax }, "")] : shown
 }
 
-/** Model time of a time that an object carries. */
+/** Converts the first valid timestamp to simulated time. */
 export function sinceOf({ epochMicros }: Seen, ...texts: readonly string[]): Micros | undefined {
   for (const text of texts) {
     const at = parseInstant(text)
@@ -55,7 +55,7 @@ export function sinceOf({ epochMicros }: Seen, ...texts: readonly string[]): Mic
   return undefined
 }
 
-/** "12:00:43" of a moment, or of a time that an object carries. */
+/** The time of day of a timestamp, such as "12:00:43". `clockAt` does the same for a simulated time. */
 export const clockOf = (text: string): string => text.slice(11, 19)
 export function clockAt({ epochMicros }: Seen, at: Micros): string {
   const whole = Math.floor((epochMicros + at) / seconds(1))
@@ -67,14 +67,14 @@ export function clockAt({ epochMicros }: Seen, at: Micros): string {
 export const conditionOf = (object: JsonObject | undefined, type: string): JsonObject | undefined =>
   listAt(object, "status", "conditions").find((each) => each["type"] === type)
 
-/** The key of an object of the API: "pods/default/web". */
+/** The key of an API object: "pods/default/web". */
 export function keyOf(object: JsonObject): string {
   const kind = builtinRegistry.byKind(textAt(object, "apiVersion"), textAt(object, "kind"))
   const namespace = textAt(object, "metadata", "namespace")
   return `${kind?.plural ?? textAt(object, "kind").toLowerCase()}/${namespace === "" ? "" : `${namespace}/`}${nameOf(object)}`
 }
 
-/** Objects whose controller this is. */
+/** The objects of a kind that the subject controls. */
 export function controlledBy(look: Seen, plural: string, { namespace, object }: Subject): readonly JsonObject[] {
   const uid = textAt(object, "metadata", "uid")
   return look
@@ -91,7 +91,7 @@ export interface EventSeen {
   readonly last: string
 }
 
-/** What was told about an object, oldest first. */
+/** An object's Events, oldest first. */
 export function eventsOf(
   look: Seen,
   { object, namespace }: Pick<Subject, "object" | "namespace">,

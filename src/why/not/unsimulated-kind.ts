@@ -1,6 +1,9 @@
 import { reason, type Situation } from "./situation.ts"
 
-/** A kind that is served and stored, and that no part of this cluster acts on. A custom kind may have a controller of its own. */
+/**
+ * A kind that is served and stored, but that no simulated component acts on. Custom kinds are exempt, since they may
+ * have their own controller.
+ */
 export const unsimulatedKind: Situation = {
   kinds: "all",
   reasons: ({ kind, key, name }) =>

@@ -19,7 +19,7 @@ import type { Look, Situation, Subject } from "./situation.ts"
 import { pendingClaim } from "./storage.ts"
 import { unsimulatedKind } from "./unsimulated-kind.ts"
 
-/** Every situation that has a reason, one file each. */
+/** All diagnoses. Each has its own file. */
 const situations: readonly Situation[] = [
   unsimulatedKind,
   namespaceDeletion,
@@ -41,11 +41,12 @@ const situations: readonly Situation[] = [
 ]
 
 /**
- * What keeps an object from being as it is wanted, by looking at what is there now; none where nothing does, or where there is no such
- * object. `subject` is a key as in a path of the API. Reasons below a reason are those of what it waits for.
+ * Finds what keeps an object from its desired state, from the current state alone. Empty if nothing does, or if the
+ * object does not exist.
+ * `subject` is an object key. Nested reasons are those of the objects that it waits for.
  */
 export function waitsOf(subject: string, seen: Seen): readonly Reason[] {
-  // Owners wait for what they own, and what they own for them: nobody is asked again on the way.
+  // Owners and dependents can wait for each other, so guard against cycles.
   const asked = new Set<string>()
   const look: Look = {
     ...seen,
