@@ -4,7 +4,7 @@ import { Laptop } from "../testing/laptop.ts"
 const replicas = (laptop: Laptop, name: string): number =>
   Number(laptop.ask(`kubectl get deploy ${name} -o jsonpath='{.spec.replicas}'`, 1).replace("[0]", ""))
 
-it("servers become more as there is more to do, and fewer once that has been over for five minutes", () => {
+it("scales up as the load grows, and scales down five minutes after it ends", () => {
   const laptop = new Laptop({ nodes: 2 })
   laptop.ask("kubectl apply -f autoscaling.yaml", 90)
   expect(replicas(laptop, "busy")).toBe(2)
@@ -38,7 +38,7 @@ const scaled = ["ReplicaSet", "StatefulSet", "ReplicationController"].map((kind)
   ]
 })
 
-it("whatever has a scale can be scaled", () => {
+it("scales every built-in kind that has a scale subresource", () => {
   const laptop = new Laptop()
   laptop.ask(
     "kubectl apply -f -",
@@ -51,7 +51,7 @@ it("whatever has a scale can be scaled", () => {
   expect(laptop.ask("kubectl get rs,sts,rc -o jsonpath='{.items[*].spec.replicas}'")).toBe("2 2 2[0]")
 })
 
-it("a custom resource can be scaled, too, where its definition says how", () => {
+it("scales a custom resource whose CRD defines the scale subresource", () => {
   const laptop = new Laptop()
   const whole = { type: "integer" }
   const schema = {
@@ -92,7 +92,7 @@ it("a custom resource can be scaled, too, where its definition says how", () => 
   expect(laptop.ask("kubectl get farm farm -o jsonpath='{.spec.size}'")).toBe("3[0]")
 })
 
-it("an autoscaler says which metrics nobody serves, and what is not there", () => {
+it("reports unavailable metrics, a missing target and overlapping autoscalers", () => {
   const laptop = new Laptop()
   laptop.ask("kubectl create deploy web --image=nginx:1.27")
   const autoscaler = (name: string, target: string, metric: object): string =>
@@ -128,7 +128,7 @@ it("an autoscaler says which metrics nobody serves, and what is not there", () =
   )
 })
 
-it("kubectl top shows what nodes, Pods and containers use, once they were there for a while", () => {
+it("kubectl top shows the usage of nodes, Pods and containers once metrics are available", () => {
   const laptop = new Laptop()
   expect(laptop.ask("kubectl top pods")).toBe("No resources found in default namespace.\n[0]")
   laptop.ask("kubectl run web --image=nginx:1.27")
@@ -194,7 +194,7 @@ it("kubectl top shows what nodes, Pods and containers use, once they were there 
   `)
 })
 
-it("requests that wait take memory, and an autoscaler can go by that", () => {
+it("scales on the memory that pending requests use", () => {
   const laptop = new Laptop()
   const env = [{ name: "LATENCY_MS", value: "4000" }]
   const spec = {

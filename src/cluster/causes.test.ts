@@ -21,13 +21,13 @@ const deployment = (name: string, replicas: number, cpu = "10m", image = "nginx:
 
 const deployments = "/apis/apps/v1/namespaces/default/deployments"
 
-/** A cluster that has settled, and whoever sees all that happens in it from then on. */
+/** A settled cluster, and an observer that records every later event. */
 function cluster(nodes = 2): { readonly lab: Lab; readonly witness: Witness } {
   const lab = new Lab(7, { nodes })
   return { lab, witness: new Witness(lab.world) }
 }
 
-/** The way back over what was asked of the API server, and by whom the first was begun. */
+/** The API writes in an event's causal chain, newest first, followed by the root cause. */
 function deeds(witness: Witness, event: EventId): readonly string[] {
   const chain = witness.chain(event)
   return [...chain.filter((line) => /^kube-apiserver: (POST|PUT|PATCH|DELETE) /.test(line)), chain.at(-1) ?? ""].map(
@@ -40,8 +40,8 @@ function deeds(witness: Witness, event: EventId): readonly string[] {
   )
 }
 
-describe("why something happens", () => {
-  it("leads back to its own deed, also where another one shares every fsync and every message with it", () => {
+describe("the cause of an event", () => {
+  it("leads back to its own request, even if another request shares every fsync and message", () => {
     const { lab, witness } = cluster()
     for (const name of ["web", "api"]) lab.ask("POST", deployments, deployment(name, 1))
     lab.run(seconds(40))
@@ -60,7 +60,7 @@ describe("why something happens", () => {
     }
   })
 
-  it("is no other's, wherever many wait for one another: for an fsync, a decision, an image, a write", () => {
+  it("is not mixed up when work queues for an fsync, a scheduling decision, an image or a write", () => {
     const { lab, witness } = cluster(1)
     const images = { web: "nginx:1.27", cache: "redis:7", box: "busybox:1.36", proxy: "httpd:2.4" }
     for (const [name, image] of Object.entries(images)) lab.ask("POST", deployments, deployment(name, 2, "10m", image))
@@ -78,12 +78,12 @@ describe("why something happens", () => {
       expect(writes.length).toBeGreaterThan(10)
       expect(new Set(writes.map((event) => begun(event).at(-1)))).toEqual(new Set([name]))
     }
-    // Who shares an fsync that began when the one before was over is not waited for because of that one.
+    // An fsync that had to wait for the previous one is not caused by it.
     for (const synced of witness.all(/^etcd: disk\/synced/))
       expect(witness.chain(synced)[1]).not.toBe("etcd: disk/synced")
   })
 
-  it("is whoever asked, not the news that the question waited for", () => {
+  it("is the request, not the write that the request waited for", () => {
     const { lab, witness } = cluster()
     const settings = "/api/v1/namespaces/default/configmaps"
     lab.ask("GET", `${settings}?resourceVersion=${lab.revision + 1}&resourceVersionMatch=NotOlderThan`)
@@ -98,7 +98,7 @@ describe("why something happens", () => {
     ).toEqual([`kube-apiserver: GET ${settings}`, `kube-apiserver: POST ${settings} late`])
   })
 
-  it("is who made init start a process again", () => {
+  it("is the kill that made init restart a process", () => {
     const { lab, witness } = cluster()
     const { now } = lab.world
     lab.fault(2, "process/kill", "kubelet")
@@ -108,7 +108,7 @@ describe("why something happens", () => {
     ).toBe("host: process/kill")
   })
 
-  it("is hop by hop what happened: laptop, API server, store, and the watch that told of it", () => {
+  it("follows every hop: client, API server, etcd and the watch event", () => {
     const { lab, witness } = cluster()
     lab.ask("POST", deployments, deployment("web", 1))
     lab.run(seconds(10))
@@ -124,7 +124,7 @@ describe("why something happens", () => {
     ])
   })
 
-  it("is what wanted it, however long its budget made it wait", () => {
+  it("is the original request, however long the client rate limit delayed it", () => {
     const { lab, witness } = cluster()
     lab.ask("POST", deployments, deployment("web", 40))
     lab.run(seconds(12))
@@ -140,7 +140,7 @@ describe("why something happens", () => {
     expect(posts.filter((post) => witness.chain(post)[1] === "kube-controller-manager: timer client")).toEqual([])
   })
 
-  it("is what was sent, not the retransmission that brought it through", () => {
+  it("is the original message, not the retransmission that delivered it", () => {
     const { lab, witness } = cluster()
     lab.world.input(
       0 as ActorId,
@@ -158,7 +158,7 @@ describe("why something happens", () => {
     )
   })
 
-  it("is what began a loop, not its turn before", () => {
+  it("is the start of a loop, not its previous iteration", () => {
     const { lab, witness } = cluster()
     lab.run(seconds(60))
     for (const lease of ["kube-system/leases/kube-controller-manager", "kube-node-lease/leases/node-1"]) {
@@ -167,7 +167,7 @@ describe("why something happens", () => {
     }
   })
 
-  it("is, where one leads after another, the last that was heard of the one before", () => {
+  it("is the previous leader's last renewal when a new leader takes over", () => {
     const { lab, witness } = cluster()
     const { now } = lab.world
     lab.fault(1, "process/kill", "kube-controller-manager")
@@ -180,7 +180,7 @@ describe("why something happens", () => {
     ])
   })
 
-  it("is a silent node's last heartbeat, where nothing came after it", () => {
+  it("is the last heartbeat when a node stops responding", () => {
     const { lab, witness } = cluster()
     lab.run(seconds(15))
     const { now } = lab.world
@@ -193,7 +193,7 @@ describe("why something happens", () => {
     ])
   })
 
-  it("is the container's end, where its Pod's status tells of that", () => {
+  it("is the container's exit when the Pod's status reports it", () => {
     const { lab, witness } = cluster(1)
     lab.ask("POST", deployments, deployment("web", 1))
     lab.run(seconds(30))
@@ -206,7 +206,7 @@ describe("why something happens", () => {
     ])
   })
 
-  it("is what happened, where its Pod's kubelet was busy with something else then", () => {
+  it("is the container's exit even if the kubelet was busy with the Pod's other container", () => {
     const { lab, witness } = cluster(1)
     const containers = [
       { name: "web", image: "nginx:1.27" },
@@ -228,7 +228,7 @@ describe("why something happens", () => {
     ).not.toEqual([])
   })
 
-  it("is, where a Pod is placed at last, what made room for it", () => {
+  it("is the deletion that freed capacity when a pending Pod is scheduled", () => {
     const { lab, witness } = cluster(1)
     for (const name of ["first", "second"]) {
       lab.ask("POST", deployments, deployment(name, 1, "3"))

@@ -1,4 +1,4 @@
-// What the fault CertificatesExpired does to a node's files.
+// The changes that the CertificatesExpired fault makes to a node's files.
 import { readCertificate, reissue, yearMicros } from "../api/x509/pki.ts"
 import { base64OfBytes, bytesIn } from "../base/base64.ts"
 import { instant } from "../base/instant.ts"

@@ -3,7 +3,7 @@ import { providerName } from "../cloud/api.ts"
 import { say, type ProcessConfig } from "../containers/programs/contract.ts"
 import type { Program } from "../sim/types.ts"
 
-/** What is wrong with a flag's value; undefined if nothing is. */
+/** Returns the error in a flag's value, or undefined if it is valid. */
 type Check = (value: string) => string | undefined
 
 const anything: Check = () => undefined

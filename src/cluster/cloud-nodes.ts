@@ -42,7 +42,7 @@ function instanceTypeOf({ cpu, memory }: NodeSize): string {
   return `standard-${Math.ceil(units(cpu))}-${Math.ceil(units(memory) / bytesPerGibibyte)}`
 }
 
-/** `--cloud-provider=external`: the kubelet does not know where it is, and taints its Node until the cloud controller manager has said so. */
+/** `--cloud-provider=external`: the kubelet taints its Node until the cloud controller manager has initialized it. */
 function withExternalProvider(kubelet: Unit): Unit {
   const { labels, taints = [] } = kubelet.config as unknown as KubeletConfig
   const config = {

@@ -1,4 +1,4 @@
-// What the hosts of a cloud cluster need for disks and file shares.
+// The host setup that a cloud cluster needs for disks and file shares.
 import { seconds } from "../base/time.ts"
 import { prePulled } from "../containers/runtime/pre-pulled.ts"
 import type { HostSpec, Unit } from "../sim/types.ts"

@@ -5,7 +5,7 @@ import type { HostSpec } from "../sim/types.ts"
 import { storageUnit } from "./cloud-storage.ts"
 import { firstProfile } from "./profile-ids.ts"
 
-/** What decides whether a `Topology` runs on the cloud. */
+/** Decides whether a `Topology` runs on the cloud. */
 interface Placement {
   readonly profile: number
   readonly provider?: string

@@ -36,7 +36,7 @@ describe("a cluster", () => {
     expect(readyNodes(world)).toEqual(["control-plane", "node-1", "node-2", "node-3"])
   })
 
-  it("goes quiet when nobody asks anything of it: Leases, elections, status reports, pings, and little else", () => {
+  it("is quiet when idle: only Leases, elections, status reports and pings", () => {
     const world = worldOf()
     world.run(minutes(2))
     const events = handled(world, minutes(10))
@@ -46,7 +46,7 @@ describe("a cluster", () => {
     expect(others).toEqual([])
   })
 
-  it("beats: each node's Lease every 10 s and up to 4 % later, leaders' every 2 s, statuses about every five minutes", () => {
+  it("renews node Leases every 10 s with up to 4 % jitter and leader Leases every 2 s, and reports node status about every five minutes", () => {
     const world = worldOf()
     world.run(minutes(2))
     const paths = handled(world, minutes(30)).flatMap((event) =>
@@ -94,7 +94,7 @@ describe("a cluster", () => {
     expect(Math.min(...took)).toBeGreaterThanOrEqual(600_000)
   })
 
-  it("goes on after its API server or its store was killed, and nodes stay ready", () => {
+  it("keeps its nodes ready after the API server, etcd or the controller manager is killed", () => {
     const world = worldOf()
     world.run(minutes(1))
     for (const part of ["kube-apiserver", "etcd", "kube-controller-manager"]) {
@@ -106,7 +106,7 @@ describe("a cluster", () => {
 })
 
 describe("a topology", () => {
-  it("says which field is wrong", () => {
+  it("reports which field is invalid", () => {
     expect(readTopology({ nodes: 2.5 })).toEqual({
       error: "topology.nodes: must be a whole number from 0 to 5000, not 2.5",
     })

@@ -13,7 +13,7 @@ import { textAt } from "../base/json-path.ts"
 import { commandFailed } from "../config/klog.ts"
 import { klog } from "../containers/programs/startup.ts"
 
-/** Where a component answers whoever asks how it is, and what: whether all is well, by path. */
+/** A component's health endpoints: their ports, and a check for each path. */
 interface Health<S> {
   readonly ports: readonly number[]
   readonly paths: Readonly<Record<string, (state: S) => boolean>>
@@ -21,9 +21,12 @@ interface Health<S> {
   readonly servedPorts?: readonly number[]
   /** Whether requests in protocols other than HTTP go to the program itself. */
   readonly servesProtocols?: true
-  /** What it answers where all is not well, if not 500. */
+  /** The HTTP status of a failed check. Defaults to 500. */
   readonly unwell?: number
-  /** Whether it speaks TLS alone: what comes over the network in one message does not. */
+  /**
+   * Whether it serves only TLS. A request that arrives over the network as a single message is plain HTTP, and is
+   * rejected.
+   */
   readonly secure?: true
   /** Whether it refuses probes, which have no credentials. */
   readonly needsCredentials?: (state: S) => boolean
@@ -35,8 +38,8 @@ interface Health<S> {
 type Impairable<S> = S & { impaired?: boolean }
 
 /**
- * A part of the control plane as the process of a container: a kubelet may ask it how it is, and tell it to end. It runs as well
- * without a kubelet, where nobody asks.
+ * Wraps a control plane component as a container process, which the kubelet can probe and terminate. It also runs
+ * without a kubelet, and is then never probed.
  */
 export function component<S extends State>(program: Program<S>, health?: Health<S>): Program {
   const checks = [...new Set(Object.values(health?.paths ?? {}))]
@@ -55,7 +58,7 @@ export function component<S extends State>(program: Program<S>, health?: Health<
         state.impaired = (body as Impaired).failing
         tellChange(context)
       }
-      // Programs that have nothing to finish end at once, and well.
+      // A program without a graceful shutdown exits immediately with code 0.
       else if (body.type === "signal/term" && !program.graceful) context.exit(0)
       else {
         const before = howItIs(state)
@@ -82,7 +85,7 @@ function bindPorts(context: Context, config: JsonObject, ports: readonly number[
   }
 }
 
-/** Its Pod's address, and its host's own where that is the same. Without a container nobody asks. */
+/** The addresses to bind: the Pod IP, plus loopback if that is the host's IP. None outside a container. */
 const addressesOf = ({ address }: JsonObject, own: string): readonly string[] =>
   typeof address !== "string" ? [] : address === own ? [address, "127.0.0.1"] : [address]
 
@@ -93,7 +96,7 @@ function tellChange(context: Context): void {
 
 function answer<S>(health: Health<S> | undefined, state: Impairable<S>, context: Context, ask: ProcessAsk): void {
   if (health?.serve?.(state, context, ask)) return
-  // Its image has no shell, and nothing else that could be run in it.
+  // The image has no shell or other executables.
   if (ask.type === "container/exec" && ask.session)
     return answerAsk(context, ask, { type: "missing", file: ask.argv[0] ?? "" })
   if (ask.type === "container/exec")

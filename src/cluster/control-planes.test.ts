@@ -15,7 +15,7 @@ const planes = (topology: Partial<Topology> = {}): Lab => {
   return lab
 }
 
-/** The machines on which that part leads just now. */
+/** The hosts on which the component currently holds the leader Lease. */
 const leaders = (lab: Lab, part: string): readonly number[] =>
   [first, second].filter(
     (host) => (lab.process(host, part)?.state as { readonly leads?: boolean } | undefined)?.leads === true,
@@ -33,7 +33,7 @@ const readyOf = (lab: Lab): readonly string[] =>
     ({ metadata, status }) => `${metadata.name} ${status.conditions.find(({ type }) => type === "Ready")?.status}`,
   )
 
-/** Asks for a Deployment of three through the load balancer, and waits. */
+/** Creates a Deployment with three replicas through the load balancer, waits, and returns each Pod's readiness. */
 function work(lab: Lab, span = seconds(40)): readonly boolean[] {
   lab.line("kubectl create deployment web --image=nginx:1.27 --replicas=3")
   lab.run(span)
@@ -41,7 +41,7 @@ function work(lab: Lab, span = seconds(40)): readonly boolean[] {
 }
 
 describe("two control planes behind a load balancer", () => {
-  it("have a Node each, one leader of each kind, and both addresses in the Service kubernetes", () => {
+  it("have a Node each, one leader per component, and both addresses in the kubernetes Service", () => {
     const lab = planes()
     expect(readyOf(lab)).toEqual(["control-plane-1 True", "control-plane-2 True", "node-1 True", "node-2 True"])
     expect(electors.map((part) => leaders(lab, part).length)).toEqual([1, 1])
@@ -56,7 +56,7 @@ describe("two control planes behind a load balancer", () => {
   })
 
   it.each(electors)(
-    "have one %s lead again after a kill, and the other one after a stop or a hang, and never two",
+    "elect a new %s leader after a kill, fail over after a stop or a hang, and never have two",
     (part) => {
       for (const deed of ["process/kill", "process/stop", "process/hang"]) {
         const lab = planes()
@@ -78,7 +78,7 @@ describe("two control planes behind a load balancer", () => {
   )
 
   it.each(["host/crash", "host/hang", "partition"])(
-    "works on after the second machine suffers %s, and is whole again when it is back",
+    "keep working after %s on the second machine, and recover when it returns",
     (deed) => {
       const lab = planes()
       for (const part of electors) lab.fault(first, "process/stop", part)
@@ -103,7 +103,7 @@ describe("two control planes behind a load balancer", () => {
     },
   )
 
-  it("keep the cluster at work while an API server is stopped: its clients come to the other", () => {
+  it("keep working while one API server is stopped, because clients switch to the other", () => {
     for (const host of [first, second]) {
       const lab = planes()
       lab.fault(host, "process/stop", "kube-apiserver")
@@ -116,7 +116,7 @@ describe("two control planes behind a load balancer", () => {
   it.each([
     ["refuses", "process/stop", 1],
     ["is silent", "host/crash", 12],
-  ])("take connections over from one another where one %s and nobody has noticed yet", (_, deed, span) => {
+  ])("fail connections over when one API server %s, before that is detected", (_, deed, span) => {
     const lab = planes()
     lab.fault(second, deed, "kube-apiserver")
     lab.run(seconds(0.5))
@@ -127,7 +127,7 @@ describe("two control planes behind a load balancer", () => {
     )
   })
 
-  it("work as processes of init just so", () => {
+  it("work the same when the components run under init", () => {
     const lab = planes({ controlPlane: "processes" })
     expect(readyOf(lab)).toEqual(["node-1 True", "node-2 True"])
     expect(endpoints(lab)).toEqual(["10.0.0.10", "10.0.0.11"])
@@ -139,7 +139,7 @@ describe("two control planes behind a load balancer", () => {
     expect(work(lab)).toEqual([true, true, true])
   })
 
-  it("are out of reach while the load balancer is down or hangs, and all comes back with it", () => {
+  it("are unreachable while the load balancer is down or hung, and recover with it", () => {
     for (const deed of ["host/crash", "host/hang"]) {
       const lab = planes()
       lab.fault(balancer, deed)
@@ -152,7 +152,7 @@ describe("two control planes behind a load balancer", () => {
     }
   })
 
-  it("hand out no address and no port twice, asked at one instant", () => {
+  it("allocate no cluster IP or node port twice under concurrent requests", () => {
     const lab = planes()
     for (let i = 0; i < 40; i++)
       lab.ask(
@@ -179,7 +179,7 @@ describe("two control planes behind a load balancer", () => {
     expect([0, 1, 2].map((i) => new Set(given.map((each) => each[i])).size)).toEqual([40, 40, 40])
   })
 
-  it("let one write of two through that build on the same state", () => {
+  it("converge after two concurrent writes to the same object", () => {
     const lab = planes()
     lab.ask("POST", deployments, nginx())
     lab.run(seconds(20))
@@ -189,7 +189,7 @@ describe("two control planes behind a load balancer", () => {
     expect(lab.pods()).toHaveLength(wanted)
   })
 
-  it("serve the same custom resources, whoever was asked to define them, and again after a restart", () => {
+  it("serve the same custom resources whichever API server created the CRD, also after a restart", () => {
     const lab = planes()
     const version =
       "{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}"
@@ -211,13 +211,13 @@ describe("two control planes behind a load balancer", () => {
   })
 })
 
-describe("three control planes, each with a member of the store", () => {
+describe("three control planes with stacked etcd", () => {
   const three = (): Lab => {
     const lab = new Lab(1, { controlPlanes: 3, etcd: 3, nodes: 3 })
     lab.run(seconds(40))
     return lab
   }
-  /** Whether each member leads. */
+  /** Whether each etcd member is the leader, sorted. */
   const roles = (lab: Lab): readonly unknown[] =>
     [1, 2, 3]
       .map((host) => standingInStore(lab.process(host, "etcd")?.state ?? {}) === "leads")
@@ -225,14 +225,14 @@ describe("three control planes, each with a member of the store", () => {
   const names = (lab: Lab): readonly string[] =>
     (lab.all("Namespace") as unknown as ApiObject[]).map(({ metadata }) => metadata.name)
 
-  it("run a member each, of which one leads, and work", () => {
+  it("run one etcd member each, elect one leader and serve requests", () => {
     const lab = three()
     expect(roles(lab)).toEqual([false, false, true])
     expect(readyOf(lab)).toHaveLength(6)
     expect(work(lab)).toEqual([true, true, true])
   })
 
-  it("outlive any one of their machines, also the first, and lose nothing", () => {
+  it("survive the loss of any one machine, including the first, without losing data", () => {
     for (const host of [1, 2, 3]) {
       const lab = three()
       lab.line("kubectl create namespace before")
@@ -248,7 +248,7 @@ describe("three control planes, each with a member of the store", () => {
     }
   })
 
-  it("write nothing while two are gone, and go on when one is back", () => {
+  it("accept no writes while two are down, and recover when one returns", () => {
     const lab = three()
     for (const host of [2, 3]) lab.fault(host, "host/crash")
     lab.run(seconds(10))

@@ -10,7 +10,7 @@ const service = {
   spec: { selector: { app: "web" }, ports: [{ port: 80 }] },
 }
 
-/** The nodes to which the Service sends. */
+/** The nodes of the Service's ready endpoints. */
 function served(lab: Lab): readonly string[] {
   const slices = lab.all("EndpointSlice") as unknown as readonly {
     readonly metadata: { readonly name: string }
@@ -41,7 +41,7 @@ function serving(tolerationSeconds?: number): Lab {
   return lab
 }
 
-/** Seconds until it is so, at most so many. */
+/** The seconds until the condition holds; Infinity if that takes more than `most`. */
 function secondsUntil(lab: Lab, most: number, holds: () => boolean): number {
   for (let waited = 1; waited <= most; waited++) {
     lab.run(seconds(1))
@@ -52,10 +52,10 @@ function secondsUntil(lab: Lab, most: number, holds: () => boolean): number {
 
 describe("a node that dies", () => {
   it.each([
-    ["300 s as everybody is given", undefined, 300],
-    ["the 30 s that its Pods name", 30, 30],
+    ["the default 300 s", undefined, 300],
+    ["the 30 s that its Pods tolerate", 30, 30],
   ])(
-    "takes no requests from the moment that it is Unknown, and has its Pods replaced after %s",
+    "gets no traffic once it is Unknown, and has its Pods replaced after %s",
     (_what, tolerationSeconds, tolerated) => {
       const lab = serving(tolerationSeconds)
       expect(served(lab)).toEqual(["node-1", "node-2", "node-3"])
@@ -70,7 +70,7 @@ describe("a node that dies", () => {
     },
   )
 
-  it("and comes back in time serves again, with the Pods that it had", () => {
+  it("serves again with the same Pods if it returns in time", () => {
     const lab = serving()
     const before = lab.pods().map(({ name }) => name)
     lab.fault(3, "host/crash")

@@ -3,7 +3,7 @@ import { minutes, seconds } from "../base/time.ts"
 import { deployments, Lab, nginx } from "../testing/lab.ts"
 
 describe("desired state", () => {
-  it("comes true: a Deployment becomes three ready Pods on three nodes, and a deleted one is replaced", () => {
+  it("is reached: a Deployment gets three ready Pods on three nodes, and a deleted Pod is replaced", () => {
     const lab = new Lab()
     lab.ask("POST", deployments, nginx())
     lab.run(seconds(15))
@@ -16,7 +16,7 @@ describe("desired state", () => {
     expect(lab.pods().map(({ name }) => name)).not.toContain(first?.name)
   })
 
-  it("waits where an image can't be had, keeps what serves, and is mended", () => {
+  it("keeps the old Pods serving while an image cannot be pulled, and is reached once the image is fixed", () => {
     const lab = new Lab()
     lab.ask("POST", deployments, nginx())
     lab.run(seconds(15))
@@ -42,7 +42,7 @@ describe("desired state", () => {
     ])
   })
 
-  it("gives a silent node five minutes, then has its Pods elsewhere", () => {
+  it("is restored on other nodes five minutes after a node stops responding", () => {
     const lab = new Lab()
     lab.ask("POST", deployments, nginx())
     lab.run(seconds(15))
@@ -57,7 +57,7 @@ describe("desired state", () => {
     ])
   })
 
-  it("settles again after its API server, a kubelet's machine and the controllers were away", () => {
+  it("is reached after the control plane components are killed and a node restarts", () => {
     const lab = new Lab(4)
     lab.ask("POST", deployments, nginx())
     lab.run(seconds(2))

@@ -10,10 +10,10 @@ import { Lab } from "../testing/lab.ts"
 import { sharedFolder } from "../testing/tables.ts"
 import { defaultTopology } from "./topology.ts"
 
-// Kubernetes' documentation says what its examples show. Here each runs in a namespace of its own, many side by side in one
-// cluster. `a.yaml + b.yaml` are applied together, as a page of the documentation has it.
+// Checks that the examples in the Kubernetes documentation behave as documented. Each runs in its own namespace, many
+// in one cluster. `a.yaml + b.yaml` are applied together, as on their documentation page.
 
-/** Lines "example: what is said of it". */
+/** Reads a file of "example: text" lines. */
 const linesOf = (name: string): ReadonlyMap<string, string> =>
   new Map(
     readFileSync(new URL(name, import.meta.url), "utf8")
@@ -22,9 +22,9 @@ const linesOf = (name: string): ReadonlyMap<string, string> =>
       .map((line) => [line.slice(0, line.indexOf(": ")), line.slice(line.indexOf(": ") + 2)]),
   )
 
-/** What a real cluster of three workers with a default StorageClass shows of an example after three minutes. */
+/** Each example's result after three minutes on a real cluster with three workers and a default StorageClass. */
 const expected = linesOf("./documentation-expected.txt")
-/** Those that show something else here, and why. */
+/** The examples whose simulated result differs, and why. */
 const failing = linesOf("./documentation-failing.txt")
 
 /** This Job fails with its first Pod. Whether the parallel Pod exits too, or is deleted first, is a race. */
@@ -42,7 +42,10 @@ const objectsIn = (file: string): readonly JsonObject[] =>
     )
     .filter(isObject)
 
-/** What `kubectl get pods` would show: the same of several is counted, and one that is started again and again is so at every moment. */
+/**
+ * Summarizes what `kubectl get pods` would show. Identical lines are counted. A crash-looping Pod always shows as
+ * "restarts".
+ */
 function shown(pods: readonly Pod[]): string {
   const lines = pods.map((each) => {
     const [ready, status] = ["Ready", "Status"].map(
@@ -67,15 +70,15 @@ function shown(pods: readonly Pod[]): string {
   )
 }
 
-/** Without what was generated. */
+/** The Pod's name without its generated suffixes. */
 const nameOf = ({ metadata }: Pod): string =>
   (metadata.generateName ?? `${metadata.name}-`)
     .slice(0, -1)
     .replace(new RegExp(`-${metadata.labels?.["pod-template-hash"] ?? "\\d{8,}"}$`), "")
 
-/** What becomes of examples that are applied at the same time, in order. */
+/** Applies the examples together, in order, and returns the result of each. */
 function play(folder: string, examples: readonly string[]): ReadonlyMap<string, string> {
-  // Machines are larger than usual, as the examples are not meant to share them.
+  // The machines are larger than usual, because the examples were not written to share a cluster.
   const lab = new Lab(1, { nodeSize: { ...defaultTopology.nodeSize, cpu: "16", memory: "64Gi" } })
   lab.run(seconds(20))
   examples.forEach((_, i) =>
@@ -104,14 +107,14 @@ const folder = sharedFolder("manifests/documentation")
 
 describe("the examples of Kubernetes' documentation", () => {
   if (!folder) {
-    test.skip("need manifests/documentation/: set ORRERY_SHARED to the folder that holds manifests/", () => {})
+    test.skip("need manifests/documentation/: set ORRERY_SHARED to the folder that contains manifests/", () => {})
     return
   }
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((name) => /\.ya?ml$/.test(name))
     .sort()
 
-  it("that run something are all on the list of what a real cluster shows", () => {
+  it("all have an expected result if they contain a workload", () => {
     const named = new Set([...expected.keys()].flatMap((example) => example.split(" + ")))
     expect(
       files.filter(
@@ -122,10 +125,10 @@ describe("the examples of Kubernetes' documentation", () => {
   })
 
   it.each([
-    ["of Pods alone", (example: string) => example.startsWith("pods/")],
-    ["of all else", (example: string) => !example.startsWith("pods/")],
+    ["under pods/", (example: string) => example.startsWith("pods/")],
+    ["outside pods/", (example: string) => !example.startsWith("pods/")],
   ])(
-    "%s come to what they are said to, but for those on the list of failing ones, which only shrinks",
+    "%s give the expected result, except for the listed failures, which may only shrink",
     (_, isMeant) => {
       const examples = [...expected.keys()].filter(isMeant)
       const got = play(folder, examples)

@@ -10,11 +10,11 @@ import { openCluster } from "./cluster.ts"
 import { objectsOf } from "./observe.ts"
 import { readTopology, type Topology } from "./topology.ts"
 
-/** A whole cluster, somebody who sends requests to its API server, and the effects of what was done last. */
+/** A full cluster with a client that sends requests to its API server. Tracks the effects of the last action. */
 class Lab {
   readonly world: World
   readonly client: HostId
-  /** Messages between processes that are effects: who got what, when. */
+  /** The API requests that the last action caused: sender, method and path. */
   readonly hops: string[] = []
   readonly #kernel: Kernel
   #asked = 0
@@ -48,7 +48,7 @@ class Lab {
     this.world.run((this.world.now + span) as Micros)
   }
 
-  /** Runs as long as something more is to come within half a minute; gives how long that took. */
+  /** Runs as long as another effect is due within 30 s. Returns the elapsed time. */
   follow(): Micros {
     const { now } = this.world
     this.hops.length = 0
@@ -96,36 +96,33 @@ const deployment: JsonObject = {
   },
 }
 
-describe("what comes of a learner's action", () => {
-  it.each([1, 2, 3])(
-    "is followed from the deleted Pod to the one that takes its place, and ends there (seed %i)",
-    (seed) => {
-      const lab = new Lab(seed)
-      lab.ask("POST", "/apis/apps/v1/namespaces/default/deployments", deployment)
-      lab.run(seconds(40))
-      const [first] = lab.pods as unknown as readonly { readonly metadata: { readonly name: string } }[]
-      lab.ask("DELETE", `/api/v1/namespaces/default/pods/${first?.metadata.name}`)
-      expect(lab.follow()).toBeLessThan(seconds(20))
-      expect(lab.pods.map(isReady)).toEqual([true, true, true])
-      const pods = "/api/v1/namespaces/default/pods"
-      expect(lab.hops[0]).toBe(`client DELETE ${pods}/X`)
-      expect(lab.hops.filter((hop, i) => lab.hops.indexOf(hop) === i)).toEqual(
-        expect.arrayContaining([
-          `kube-controller-manager POST ${pods}`,
-          `kube-scheduler POST ${pods}/X/binding`,
-          `kubelet PATCH ${pods}/X/status`,
-          `kubelet DELETE ${pods}/X`,
-        ]),
-      )
-      // Whatever comes round or waits for minutes is not awaited.
-      expect(lab.pending - lab.world.now).toBeGreaterThan(seconds(30))
-      lab.hops.length = 0
-      lab.run(minutes(2))
-      expect(lab.hops).toEqual([])
-    },
-  )
+describe("the effects of a learner's action", () => {
+  it.each([1, 2, 3])("are followed from a deleted Pod to its replacement, and end there (seed %i)", (seed) => {
+    const lab = new Lab(seed)
+    lab.ask("POST", "/apis/apps/v1/namespaces/default/deployments", deployment)
+    lab.run(seconds(40))
+    const [first] = lab.pods as unknown as readonly { readonly metadata: { readonly name: string } }[]
+    lab.ask("DELETE", `/api/v1/namespaces/default/pods/${first?.metadata.name}`)
+    expect(lab.follow()).toBeLessThan(seconds(20))
+    expect(lab.pods.map(isReady)).toEqual([true, true, true])
+    const pods = "/api/v1/namespaces/default/pods"
+    expect(lab.hops[0]).toBe(`client DELETE ${pods}/X`)
+    expect(lab.hops.filter((hop, i) => lab.hops.indexOf(hop) === i)).toEqual(
+      expect.arrayContaining([
+        `kube-controller-manager POST ${pods}`,
+        `kube-scheduler POST ${pods}/X/binding`,
+        `kubelet PATCH ${pods}/X/status`,
+        `kubelet DELETE ${pods}/X`,
+      ]),
+    )
+    // Periodic timers, and timers that are minutes away, are not waited for.
+    expect(lab.pending - lab.world.now).toBeGreaterThan(seconds(30))
+    lab.hops.length = 0
+    lab.run(minutes(2))
+    expect(lab.hops).toEqual([])
+  })
 
-  it("ends when a machine that was restarted is back: its heartbeats are nobody's effect", () => {
+  it("end when a restarted machine is back: its heartbeats do not count as effects", () => {
     const lab = new Lab(1)
     lab.world.input(actorId(3 as HostId, 0), { type: "host/restart" } as Body)
     expect(lab.follow()).toBeLessThan(seconds(60))

@@ -8,16 +8,16 @@ import { dial, noSockets, type NetError, type Sockets } from "../net/sockets.ts"
 import type { Setup } from "../sim/machine.ts"
 import { actorId, type ActorId, type Body, type Context, type HostId, type Program } from "../sim/types.ts"
 
-/** What the outside asks of the gateway; `id` is what its outputs will name. */
+/** An input to the gateway from outside the simulation. Its outputs carry the same `id`. */
 export type GatewayInput =
   | { readonly type: "http/request"; readonly id: number; readonly request: Omit<HttpRequest, "user"> }
   | { readonly type: "http/upload"; readonly id: number; readonly items: readonly Json[] }
-  /** Whoever asked does not want the answer any more, or the rest of it. */
+  /** The client no longer needs the response, or the rest of it. */
   | { readonly type: "http/cancel"; readonly id: number }
 
-/** What the gateway hands to the outside. */
+/** An output of the gateway to the outside of the simulation. */
 export type GatewayOutput =
-  /** The answer; with `more` it is the head of a stream, which goes on until "http/end" or "http/failed". */
+  /** The response. With `more` it is the head of a stream, which continues until "http/end" or "http/failed". */
   | { readonly type: "http/head"; readonly id: number; readonly response: HttpResponse; readonly more: boolean }
   | { readonly type: "http/chunk"; readonly id: number; readonly items: readonly Json[] }
   | { readonly type: "http/end"; readonly id: number }
@@ -26,20 +26,20 @@ export type GatewayOutput =
 interface GatewayState {
   readonly net: Sockets
   readonly server: string
-  /** The one connection, over which all goes side by side as in HTTP/2; empty where there is none. */
+  /** The single connection, which multiplexes all requests as in HTTP/2; empty if there is none. */
   connection: string
-  /** What is under way, by its number outside. */
+  /** The requests in flight, by their external ID. */
   readonly open: Table<number, Handle>
 }
 
 const port = 6443
-/** A little longer than the server itself gives a request. */
+/** Slightly longer than the API server's own request timeout. */
 const headTimeout = seconds(64)
 
-/** It has no certificate of its own: who asks says so with a token. */
+/** The gateway has no client certificate, so requests authenticate with a token. */
 const nobody: User = deepFreeze({ name: "system:anonymous", groups: ["system:unauthenticated"] })
 
-/** Carries requests from outside to the API server and the answers back: the laptop's end of the world that is not simulated. */
+/** Runs on the laptop and forwards requests from outside the simulation to the API server, and the responses back. */
 const gateway: Program<GatewayState> = {
   name: "gateway",
   start: (_, config) => ({
@@ -51,14 +51,14 @@ const gateway: Program<GatewayState> = {
   handle(state, body, context) {
     if (isInput(body)) return onInput(state, context, body)
     const deliveries = receive(context, state.net, body) ?? []
-    // Whoever is told of its failed request and asks again must find a new connection.
+    // Forget a broken connection first, so that the retry of a failed request opens a new one.
     for (const delivery of deliveries)
       if (delivery.type === "broken" && delivery.connection === state.connection) state.connection = ""
     for (const delivery of deliveries) if ("tag" in delivery) hear(state, context, delivery.tag as number, delivery)
   },
 }
 
-/** The same world with a gateway on the laptop, and its address. */
+/** Adds a gateway to the laptop. Returns the new setup and the gateway's actor ID. */
 export function withGateway(setup: Setup): { readonly setup: Setup; readonly gateway: ActorId } {
   const index = setup.hosts.findIndex(({ facts }) => facts["role"] === "laptop")
   const laptop = setup.hosts[index]

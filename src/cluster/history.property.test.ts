@@ -13,7 +13,10 @@ import { defaultTopology, type Topology } from "./topology.ts"
 
 const topology: Topology = { ...defaultTopology, nodes: 5 }
 const end = seconds(130)
-/** The two tests run a cluster of five nodes for more than two minutes sixty times: 16 s of a processor, and a multiple of that where others want it too. */
+/**
+ * The two tests run a five-node cluster for over two minutes, sixty times. That takes 16 s of CPU, and several times as
+ * long on a busy machine.
+ */
 const patienceMillis = 300_000
 
 interface Stroke {
@@ -57,13 +60,13 @@ const parts = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-schedu
 const clusterOf = (seed: number, shards: number, nodes = topology.nodes): Cluster =>
   openCluster({ ...topology, nodes, seed }, { epochMicros: 1_767_268_800_000_000, shards, strict: true })
 
-/** A world of the cluster; messages between shards are cloned, as between workers. */
+/** Creates the cluster's world. Messages between shards are cloned, as they are between workers. */
 function worldOf(seed: number, shards = 1, nodes = topology.nodes): World {
   const { setup, split } = clusterOf(seed, shards, nodes)
   return new World(setup, split ? { split: { ...split, carry: (events) => structuredClone(events) } } : {})
 }
 
-/** The sixth host stands for the youngest one: what was added has its faults, too, and so has what is gone. */
+/** Host 6 stands for the newest host, so that added and removed hosts also get faults. */
 function inputOf({ host: wanted, word, at }: Stroke, world: World): [ActorId, Body] {
   const count = world.kernels[0]?.hosts.length ?? 0
   const host = wanted === 6 && count > hostsOf(topology).length ? count : wanted
@@ -95,7 +98,7 @@ function play(
 
 describe("the history of a cluster", () => {
   it(
-    "is one: run again, in 2 and 5 shards, event by event, from its recording, and on from a checkpoint that others fork",
+    "is identical when rerun, in 2 and 5 shards, event by event, replayed from its recording, and resumed from a forked checkpoint",
     () => {
       fc.assert(
         fc.property(seeds, strokes, fc.integer({ min: 0, max: 129_000_000 }), (seed, list, cut) => {
@@ -125,7 +128,7 @@ describe("the history of a cluster", () => {
   )
 
   it(
-    "is one where the first nodes of all come while it runs, so near to the control plane that shards may run apart for a rack's latency only",
+    "is identical in shards when the first nodes join at run time, so that the lookahead is only a rack's latency",
     () => {
       const list: Stroke[] = [
         { at: 20_000_000, host: 1, word: "topology/add-node" },
@@ -142,7 +145,7 @@ describe("the history of a cluster", () => {
   )
 
   it(
-    "is one with two control planes behind a load balancer, whatever of them stops, hangs, crashes or is cut off",
+    "is identical in shards with two control planes behind a load balancer, whichever of them stops, hangs, crashes or is cut off",
     () => {
       const deed = fc.record({
         at: fc.integer({ min: 1_000_000, max: 120_000_000 }),
@@ -180,7 +183,7 @@ describe("the history of a cluster", () => {
   )
 
   it(
-    "stays as it was kept, also where messages are not frozen: nobody changes a value that was put into a Table",
+    "never mutates a value stored in a Table, even when messages are not frozen",
     () => {
       const voting = { ...topology, controlPlanes: 3, etcd: 3 }
       const world = new World(openCluster(voting, { epochMicros: 1_767_268_800_000_000, shards: 1 }).setup)
@@ -193,7 +196,7 @@ describe("the history of a cluster", () => {
       onTestFinished(() => void Object.defineProperty(Table.prototype, "set", set))
       world.run(seconds(30))
       world.input(directorOf(voting), { type: "play/start", script: outage, seed: 5 } as Body)
-      // After a checkpoint each actor's state is copied, which fails for what a state may not hold.
+      // After a checkpoint each actor's state is copied, which fails if it holds anything but plain data.
       while (world.now < end && world.step()) world.kernels[0]?.checkpoint()
       expect(hashes.size).toBeGreaterThan(10_000)
       expect([...hashes].find(([value, hash]) => hashValue(value) !== hash)).toBeUndefined()
@@ -202,7 +205,7 @@ describe("the history of a cluster", () => {
   )
 
   it(
-    "is one where a play is directed from within: in 2 and 5 shards, from its recording, and on from a moment of it",
+    "is identical while a scenario runs: in 2 and 5 shards, replayed from its recording, and resumed from a checkpoint",
     () => {
       const director = directorOf(topology)
       const begin = (world: World): World => {
@@ -238,7 +241,7 @@ describe("the history of a cluster", () => {
   )
 
   it(
-    "is the same event by event",
+    "is identical when stepped event by event",
     () => {
       const step = (world: World, until: Micros): void => {
         while (world.step((until + 1) as Micros));

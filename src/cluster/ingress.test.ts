@@ -3,7 +3,7 @@ import { Laptop } from "../testing/laptop.ts"
 import type { Ingress } from "../addons/ingress-nginx/routes.ts"
 import { routeOf } from "../addons/ingress-nginx/routes.ts"
 
-it("an Ingress leads from any node to the Service that its rules name, once somebody reads it", () => {
+it("routes Ingress traffic from every node once a controller is running", () => {
   const laptop = new Laptop({ nodes: 2 })
   laptop.ask("kubectl apply -f ingress.yaml", 25)
   expect(laptop.ask("curl -s -m 3 node-1")).toBe("[7]")
@@ -67,7 +67,7 @@ it.each([
   )
 })
 
-it("a path that could be tried in more ways than anybody has time for stops nothing", () => {
+it("is not blocked by a path regex with catastrophic backtracking", () => {
   const hostile = made(
     "1",
     {

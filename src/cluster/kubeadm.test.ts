@@ -122,7 +122,7 @@ it("rotates a kubelet's client certificate before it expires, and leaves its kub
   expect(journal).not.toContain("expired")
 })
 
-it("has a re-imaged worker configure itself from what the cluster has stored", () => {
+it("configures a re-imaged worker from the configuration stored in the cluster", () => {
   const stage = boot(topologyOf({}))
   const edit = "sed 's/rotateCertificates: true/maxPods: 42/'"
   expect(stage.enter(`kubectl -n kube-system get cm kubelet-config -o yaml | ${edit} | kubectl replace -f -`)).toBe("")

@@ -14,21 +14,24 @@ interface KubeadmState {
   readonly client: ApiClient
   readonly asker: Asker
   readonly objects: readonly JsonObject[]
-  /** So many of them, the first, belong to add-ons. */
+  /** The number of add-on objects, which come first in `objects`. */
   readonly addonCount: number
-  /** How many of them are there. */
+  /** The number of objects created so far. */
   done: number
 }
 
-/** Between two objects, and between two tries to reach an API server. CoreDNS comes last, when machines have the rules by which it finds the API. */
+/**
+ * The delay between two objects, and between two attempts to reach the API server. CoreDNS comes last, when the nodes
+ * have the rules that route it to the API.
+ */
 const patience = seconds(1)
-/** It waits for the control plane that it has started: nothing could take its objects sooner. */
+/** The delay before the first request, during which the control plane starts. */
 const firstTry = seconds(3)
 const passiveVersions = [`${rbacGroup}/v1`, "storage.k8s.io/v1"]
 
 /**
- * Whoever sets a cluster up: it makes the objects of the addons through the API, one after the other, as `kubeadm init phase addon` does, and
- * leaves alone what is there. Then it has nothing to do any more.
+ * Sets up a cluster as `kubeadm init phase addon` does: creates the add-on objects through the API, one at a time, and
+ * leaves existing ones alone. Afterwards it is idle.
  */
 export const kubeadm: Program<KubeadmState> = {
   name: "kubeadm",

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
 import { Laptop } from "../testing/laptop.ts"
 
-/** Whoever sits at a machine of a cluster. */
+/** A root shell on a cluster machine. */
 class Console {
   readonly laptop = new Laptop({ nodes: 2 })
   readonly host: string
@@ -20,7 +20,7 @@ class Console {
 }
 
 describe("the shell of a node", () => {
-  it("is root's on that machine, with its processes and files, and no process before somebody is there", () => {
+  it("runs as root with the machine's processes and files, and starts only on first use", () => {
     const node = new Console()
     const names = (): readonly (string | undefined)[] =>
       node.laptop.world.kernels[0]?.hosts
@@ -34,7 +34,7 @@ describe("the shell of a node", () => {
     expect(node.ask("docker ps")).toContain("bash: docker: not on this machine")
   })
 
-  it("stops and starts the kubelet, and the cluster learns of it when its Lease is old", () => {
+  it("stops and starts the kubelet, and the Node turns NotReady when its Lease expires", () => {
     const node = new Console()
     expect(node.ask("systemctl status kubelet")).toBe(
       `● kubelet.service - kubelet: The Kubernetes Node Agent
@@ -61,7 +61,7 @@ describe("the shell of a node", () => {
     expect(node.ask("systemctl stop nope")).toBe("Failed to stop nope.service: Unit nope.service not loaded.\n[5]")
   })
 
-  it("has a journal of what the kubelet had trouble with, and goes on to read from it", () => {
+  it("shows the kubelet's errors in the journal, and follows it", () => {
     const node = new Console()
     const followed = node.laptop.enter("journalctl -fu kubelet | cut -d' ' -f5-", {}, node.host)
     expect(node.ask("journalctl -xeu kubelet --no-pager -n 1")).toBe(
@@ -87,7 +87,7 @@ describe("the shell of a node", () => {
     ).toMatch(/^\d+\n\d+\n1\nFailed to parse timestamp: tomorrowish\n\[1\]$/)
   })
 
-  it("shows what ended by itself as about to be started again", () => {
+  it("shows a killed service as about to be restarted", () => {
     const node = new Console()
     node.laptop.machine("node-1", { type: "process/kill", process: "kubelet" })
     expect(node.ask("systemctl status kubelet | sed -n 5p")).toMatch(
@@ -95,7 +95,7 @@ describe("the shell of a node", () => {
     )
   })
 
-  it("stops a part of the control plane by moving its manifest, as on a machine that kubeadm has set up", () => {
+  it("stops a control plane component when its manifest is moved, as on a kubeadm node", () => {
     const plane = new Console("control-plane")
     expect(
       plane.ask(
@@ -112,7 +112,7 @@ describe("the shell of a node", () => {
     expect(plane.kubectl("get pod -n kube-system kube-scheduler-control-plane --no-headers")).toMatch(/ 1\/1 +Running /)
   })
 
-  it("makes a static Pod of what is written there, and nothing of nonsense", () => {
+  it("creates a static Pod from a valid manifest, and ignores invalid ones", () => {
     const node = new Console()
     node.ask(
       "mkdir -p /etc/kubernetes/manifests; cat > /etc/kubernetes/manifests/web.yaml <<E\nkind: Pod\napiVersion: v1\nmetadata: {name: web}\nspec: {containers: [{name: web, image: 'nginx:1.28'}]}\nE",
@@ -124,7 +124,7 @@ describe("the shell of a node", () => {
     expect(node.kubectl("get pods --no-headers")).toMatch(/^web-node-1 +1\/1 +Running .*\n\[0\]$/)
   })
 
-  it("is cut off where the machine has no power, and another one afterwards", () => {
+  it("loses its session when the machine restarts", () => {
     const node = new Console()
     const shell = { shell: "s" }
     const run = (line: string): string => node.laptop.said(node.laptop.enter(line, shell, "node-1"))

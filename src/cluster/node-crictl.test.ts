@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
 import { Laptop } from "../testing/laptop.ts"
 
-it("crictl shows what the node's container runtime has, as long as that runs, and ends containers, which the kubelet starts again", () => {
+it("crictl lists the runtime's containers while the runtime is up, and stops containers, which the kubelet restarts", () => {
   const laptop = new Laptop({ nodes: 1 })
   const on = (line: string): string => laptop.ask(line, 2, undefined, "node-1")
   laptop.ask("kubectl run web --image=nginx:1.28")

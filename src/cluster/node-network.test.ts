@@ -17,7 +17,7 @@ function town(): {
 }
 
 describe("a node's shell", () => {
-  it("prints the rules of Services as iptables-save does, which a real iptables-restore takes and prints the same", () => {
+  it("prints Service rules as iptables-save does, in a form that a real iptables-restore accepts unchanged", () => {
     const { on, address } = town()
     const lines = on("iptables-save | grep -E 'default/web|POSTROUTING'")
       .replaceAll(address, "10.96.7.7")
@@ -52,7 +52,7 @@ describe("a node's shell", () => {
     `)
   })
 
-  it("shows where packets go: devices, routes, and the flows that the machine remembers", () => {
+  it("shows network devices, routes and tracked connections", () => {
     const { on } = town()
     expect(on("ip route")).toMatchInlineSnapshot(`
       "default via 10.0.0.1 dev eth0 
@@ -77,14 +77,14 @@ describe("a node's shell", () => {
     `)
   })
 
-  it("breaks Services where the rules are flushed, until kube-proxy finds its canary gone; and finds its own way back to other nodes' Pods", () => {
+  it("breaks Services by flushing the rules until kube-proxy misses its canary chain, and has a deleted Pod route restored", () => {
     const { laptop, on, address } = town()
     const ask = (): string => on(`curl -s -m 1 -o /dev/null -w '%{http_code}' http://${address}`, 3)
     expect(ask()).toBe("200[0]")
     on("iptables -t nat -F")
     expect(ask()).toBe("000[28]")
     laptop.run(120)
-    // Nobody looks at the rules themselves.
+    // kube-proxy does not check the rules themselves.
     expect(ask()).toBe("000[28]")
     on("iptables -t mangle -X")
     laptop.run(35)
@@ -99,7 +99,7 @@ describe("a node's shell", () => {
   })
 })
 
-it("the laptop reaches Services by name and address, Pods and node ports, by way of the control plane's machine", () => {
+it("the laptop reaches Services by name and address, Pods and node ports through the control plane machine", () => {
   const { laptop, address } = town()
   expect(laptop.ask("nslookup web")).toBe(
     `Server:\t\t10.96.0.10\nAddress:\t10.96.0.10#53\n\nName:\tweb.default.svc.cluster.local\nAddress: ${address}\n\n[0]`,
@@ -134,8 +134,8 @@ it("the laptop reaches Services by name and address, Pods and node ports, by way
   )
 })
 
-describe("a connection that stays open", () => {
-  it("goes through a Service, and through hosts that change where it leads: in order, until one of them has forgotten it", () => {
+describe("a long-lived connection", () => {
+  it("delivers in order through a Service and NAT, until a host loses its conntrack entry", () => {
     const { laptop, on } = town()
     expect(laptop.ask("curl -sk https://10.96.0.1/healthz")).toBe("ok[0]")
     const port = laptop
@@ -158,7 +158,7 @@ describe("a connection that stays open", () => {
     expect(laptop.said(watching)).toMatch(/\[\d\]$/)
   }, 60_000)
 
-  it("is cut by a rule that drops what belongs to it: a node that nobody hears is not ready, until the rule is gone", () => {
+  it("is cut by a rule that drops its packets, which leaves the node NotReady until the rule is removed", () => {
     const { laptop } = town()
     const onPlane = (line: string): string => laptop.ask(line, 1, undefined, "control-plane")
     const node = (): string => laptop.ask("kubectl get node node-1 --no-headers").split(/\s+/)[1] ?? ""
@@ -174,7 +174,7 @@ describe("a connection that stays open", () => {
   }, 60_000)
 })
 
-it("rules of the machine to which a request comes are asked about it, also where somebody listens", () => {
+it("applies the destination machine's rules to a request, even if the port is listening", () => {
   const { laptop, on } = town()
   const pod = laptop.ask("kubectl get pods -o wide --no-headers | grep node-1 | awk '{print $6}'").split("\n")[0]
   expect(laptop.ask(`curl -s -m 2 ${pod} | grep -c Welcome`)).toBe("2\n[0]")

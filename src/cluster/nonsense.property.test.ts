@@ -7,7 +7,7 @@ import { Lab } from "../testing/lab.ts"
 import { kindOf, nonsense } from "../testing/nonsense.ts"
 import { caseCount } from "../testing/case-count.ts"
 
-/** The same under a name of its own, where it has a name at all. */
+/** Renames the object, if it has a name. */
 function named(object: Json, name: string): Json {
   const metadata = isObject(object) ? object["metadata"] : undefined
   return isObject(object) && isObject(metadata) && typeof metadata["name"] === "string" && metadata["name"].length > 1
@@ -15,7 +15,7 @@ function named(object: Json, name: string): Json {
     : object
 }
 
-it("what a server takes of spoilt objects stops neither controllers nor scheduler nor kubelets", () => {
+it("malformed objects that the API server accepts do not crash the controllers, the scheduler or the kubelets", () => {
   fc.assert(
     fc.property(fc.array(nonsense, { minLength: 20, maxLength: 40 }), (all) => {
       const lab = new Lab()

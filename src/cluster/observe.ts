@@ -13,9 +13,9 @@ import type { Revision } from "../etcd/key-value.ts"
 import type { MemberState } from "../etcd/member.ts"
 import type { MvccState } from "../etcd/mvcc.ts"
 
-/** One change of one API object, as the store has it. `object` is undefined where it was deleted; `before` where it is new. */
+/** One change to an API object in etcd. `object` is undefined for a deletion, and `before` for a creation. */
 export interface ObjectChange {
-  /** As in a path of the API: "nodes/node-1", "leases/kube-node-lease/node-1". */
+  /** As in an API path: "nodes/node-1", "leases/kube-node-lease/node-1". */
   readonly key: string
   readonly object: JsonObject | undefined
   readonly before: JsonObject | undefined
@@ -25,10 +25,10 @@ export interface ObjectChange {
 const registry = "/registry/"
 const everything = { key: registry, rangeEnd: prefixEnd(registry) }
 
-/** The machines that come before the workers. */
+/** The roles of the hosts that precede the workers. */
 const frontRoles: readonly unknown[] = ["control-plane", "load-balancer", "etcd"]
 
-/** The member that has come farthest; undefined while none runs. For whoever stands outside the simulation. */
+/** The etcd member with the highest revision; undefined while none runs. For use outside the simulation. */
 function farthestMember(kernel: Kernel): MemberState | undefined {
   let farthest: MemberState | undefined
   for (const { actors, spec } of kernel.hosts) {
@@ -54,8 +54,8 @@ export function etcdCluster(
 }
 
 /**
- * Whether etcd's data was restored or lost since it had that revision, so that what followed cannot be told as changes.
- * A member that restarts is also behind for a moment, but does not lead until it has caught up.
+ * Whether etcd's data was restored or lost since `revision`, so that the difference cannot be expressed as changes.
+ * A restarting member is also briefly behind, but does not become leader until it has caught up.
  */
 export function isReplacedSince(kernel: Kernel, revision: number): boolean {
   const member = farthestMember(kernel)
@@ -64,7 +64,7 @@ export function isReplacedSince(kernel: Kernel, revision: number): boolean {
   return store.revision < revision ? leader === id : store.compacted > revision + 1
 }
 
-/** How a member of the store stands to the others: whether it leads, is led, or knows of nobody who leads; undefined where there are none. */
+/** An etcd member's Raft role: leader, follower, or without a known leader. Undefined for a single-member cluster. */
 export function standingInStore(state: State): "leads" | "led" | "leaderless" | undefined {
   const { group, leader, id } = state as Partial<MemberState>
   if (!group || isAlone(group)) return undefined
@@ -77,12 +77,12 @@ export function etcdAddressOf(state: State): string | undefined {
   return etcd && net?.connections.get(etcd.connection)?.address
 }
 
-/** Where the store stands; 0 while no member runs. */
+/** etcd's current revision; 0 while no member runs. */
 export const storeRevision = (kernel: Kernel): number => storeOf(kernel)?.revision ?? 0
 
 /**
- * What changed after `revision`, oldest first, and where the store stands now. After a gap (the store was compacted past it) it
- * tells every object as it is.
+ * The changes after `revision`, oldest first, and etcd's current revision. If that revision was compacted, returns
+ * every current object instead.
  */
 export function changesAfter(
   kernel: Kernel,
@@ -103,7 +103,7 @@ export function changesAfter(
   }
 }
 
-/** Every object as it is, and where the store stands; undefined while no member runs. */
+/** Every current object, and etcd's revision; undefined while no member runs. */
 export function everythingIn(
   kernel: Kernel,
 ): { readonly revision: number; readonly changes: readonly ObjectChange[] } | undefined {
@@ -120,22 +120,25 @@ function everyObject(store: MvccState): ObjectChange[] {
   }))
 }
 
-/** The object of that key as it is now. */
+/** The object currently stored under the key. */
 export function objectAt(kernel: Kernel, key: string): JsonObject | undefined {
   return storeOf(kernel)?.live.get(registry + key)?.value as JsonObject | undefined
 }
 
-/** The same as the API server gives it, with its resourceVersion: one and the same until it is written again. */
+/**
+ * The object as the API server serves it, with its resourceVersion. The reference stays the same until the object is
+ * written again.
+ */
 export const servedAt = (kernel: Kernel, key: string): JsonObject | undefined =>
   servedAtKey(kernel, registry + key) as unknown as JsonObject | undefined
 
-/** The object under a key of the store, as the API server gives it. */
+/** The object under a full etcd key, as the API server serves it. */
 export function servedAtKey(kernel: Kernel, key: string): ApiObject | undefined {
   const kv = storeOf(kernel)?.live.get(key)
   return kv && objectOf(kv)
 }
 
-/** Those under a prefix of the store's keys, in their order. */
+/** The objects under an etcd key prefix, in key order. */
 export function servedUnder(kernel: Kernel, prefix: string): readonly ApiObject[] {
   return (storeOf(kernel)?.live.values(prefix, prefixEnd(prefix)) ?? []).map(objectOf)
 }

@@ -19,20 +19,20 @@ const nodesReady = (lab: Lab): readonly boolean[] =>
 const outage = fc.record({
   seed: fc.integer({ min: 1, max: 10_000 }),
   controlPlanes: fc.integer({ min: 1, max: 2 }),
-  /** When the store dies, while sixty writes are under way. */
+  /** When etcd fails, while sixty writes are in flight. */
   after: fc.noBias(fc.integer({ min: 20_000, max: 130_000 })),
   deed: fc.constantFrom("host/crash", "host/restart", "process/kill"),
 })
 
-describe("the store's death under work", () => {
-  it("loses nothing that was acknowledged, whichever API server acknowledged it", () => {
+describe("an etcd failure under load", () => {
+  it("loses no acknowledged write, whichever API server acknowledged it", () => {
     fc.assert(
       fc.property(outage, ({ seed, controlPlanes, after, deed }) => {
         const lab = new Lab(seed, { controlPlanes, nodes: 2 })
         lab.ask("POST", deployments, nginx())
         const begun = lab.world.now
         for (let i = 0; i < 60; i++) {
-          // One every two milliseconds: the disk has one fsync after the other.
+          // One write every two milliseconds keeps the disk in back-to-back fsyncs.
           lab.runUntil((begun + Math.min(after, 2_000 * i)) as Micros)
           if (2_000 * i < after) lab.ask("POST", collection, note(`note-${i}`), 1 + (i % controlPlanes))
         }
@@ -48,7 +48,7 @@ describe("the store's death under work", () => {
           expect.arrayContaining(acknowledged.map(({ body }) => uidOf(body as unknown as ApiObject))),
         )
         expect(nodesReady(lab)).toEqual(Array.from({ length: controlPlanes + 2 }, () => true))
-        // Whether it was acknowledged or not, what the store has of it goes on.
+        // If the Deployment reached etcd it must converge, whether or not it was acknowledged.
         const wanted = lab
           .all("Deployment")
           .some(({ metadata }) => (metadata as { namespace: string }).namespace === "default")
@@ -62,7 +62,7 @@ describe("the store's death under work", () => {
 })
 
 describe("five minutes without an API server", () => {
-  it("change nothing of what runs, and everything converges afterwards", () => {
+  it("leave running Pods unaffected, and everything converges afterwards", () => {
     const lab = new Lab(1, { nodes: 3 })
     lab.ask("POST", deployments, nginx())
     lab.run(seconds(30))

@@ -31,7 +31,7 @@ function commandsIn(
   })
 }
 
-/** What the actions have led to: goals, the readiness of the user's workloads, and of Nodes. */
+/** The resulting state: goals, and the readiness of the user's workloads and of Nodes. */
 function stateOf(kernel: Kernel): ReadonlyMap<string, string> {
   const state = new Map<string, string>()
   const objects = (plural: string) => servedUnder(kernel, `/registry/${plural}/`) as unknown as readonly JsonObject[]
@@ -59,7 +59,7 @@ export function outcomesOf(kernel: Kernel, inputs: readonly Input[]): Outcomes {
   return { actions: Object.fromEntries(finished), state: Object.fromEntries([...stateOf(kernel)].slice(0, stateMax)) }
 }
 
-/** Something that turned out differently in a replay. */
+/** An outcome that differs in a replay. */
 export interface OutcomeDifference {
   /** A command with its number, or an object or goal. */
   readonly subject: string

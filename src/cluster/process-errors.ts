@@ -5,7 +5,7 @@ import { noSpaceError } from "../etcd/errors.ts"
 import type { MemberState } from "../etcd/member.ts"
 import type { Host } from "../sim/host.ts"
 
-/** What a component's log says about why it has exited, or why it cannot use the server that it depends on. */
+/** Reads from a component's log why it exited, or why it cannot use the server that it depends on. */
 export function errorOf({ actors, disk, spec }: Host, name: string): string | undefined {
   const actor = actors.find((each) => each?.name === name && each.condition !== "ended" && each.slot !== 0)
   if (actor?.program === "kube-apiserver") {

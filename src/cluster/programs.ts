@@ -45,7 +45,7 @@ import { readManagerConfig } from "../controllers/configuration.ts"
 import { readSchedulerConfig } from "../scheduler/configuration.ts"
 import { configured } from "./configured.ts"
 
-/** What the binaries of a cluster and the processes of its containers run, by name. */
+/** The programs that a cluster's binaries and container processes run, by name. */
 export const programs: Readonly<Record<string, Program>> = {
   etcd: etcdServer,
   "etcd-tool": etcdTool as Program,

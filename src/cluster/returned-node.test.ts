@@ -25,7 +25,10 @@ interface Shown {
   }
 }
 
-/** Each Pod of the node by its family: whether it is ready, how often it was started anew, and whether it is on its way out; and how many containers run there. */
+/**
+ * Summarizes each Pod on the node (workload, readiness, restart count, and whether it is terminating) and the number of
+ * running containers.
+ */
 function facts(lab: Lab): string {
   const pods = (lab.all("Pod") as unknown as readonly Shown[]).filter(
     ({ metadata, spec }) => metadata.namespace === "default" && spec.nodeName === "node-2",
@@ -42,7 +45,10 @@ function facts(lab: Lab): string {
   return `${told.join(", ")}; ${running.length} run`
 }
 
-/** What is to be seen of a Deployment's and a DaemonSet's Pod on a node that is away for so long, then back, then a minute later. */
+/**
+ * Takes a node with a Deployment Pod and a DaemonSet Pod down for `away`. Returns its summary at the end of the outage
+ * and a minute after its return.
+ */
 function story(
   down: readonly [fault: string, process?: string],
   up: readonly [fault: string, process?: string],
@@ -72,66 +78,66 @@ const kubelet = [
   ["process/start", "kubelet"],
 ] as const
 
-describe("a node that was away and is back", () => {
+describe("a node that returns after an outage", () => {
   it.each([
     [
-      "for less than its grace, without power: its Pods never were not ready, and start again",
+      "powered off within the grace period: its Pods stay Ready and restart",
       machine,
       seconds(20),
       "agent ready 0, web ready 0; 0 run",
       "agent ready 1, web ready 1; 2 run",
     ],
     [
-      "for less than is tolerated, without power: its Pods start again",
+      "powered off within the toleration: its Pods restart",
       machine,
       minutes(2),
       "agent not ready 0, web not ready 0; 0 run",
       "agent ready 1, web ready 1; 2 run",
     ],
     [
-      "for longer, without power: what was evicted is gone, and a DaemonSet's Pod is still its own",
+      "powered off beyond the toleration: the evicted Pod is gone, and the DaemonSet Pod stays",
       machine,
       minutes(8),
       "agent not ready 0, web not ready 0 going; 0 run",
       "agent ready 1; 1 run",
     ],
     [
-      "for less than is tolerated, without kubelet: its containers ran on, and are found",
+      "kubelet down within the toleration: its containers keep running and are adopted",
       kubelet,
       minutes(2),
       "agent not ready 0, web not ready 0; 2 run",
       "agent ready 0, web ready 0; 2 run",
     ],
     [
-      "for longer, without kubelet: what was evicted ran on, and is ended",
+      "kubelet down beyond the toleration: the evicted Pod keeps running, then is stopped",
       kubelet,
       minutes(8),
       "agent not ready 0, web not ready 0 going; 2 run",
       "agent ready 0; 1 run",
     ],
     [
-      "for less than is tolerated, frozen: its Pods are ready again",
+      "frozen within the toleration: its Pods are ready again",
       frozen,
       minutes(2),
       "agent not ready 0, web not ready 0; 2 run",
       "agent ready 0, web ready 0; 2 run",
     ],
     [
-      "for longer, frozen: what was evicted is ended",
+      "frozen beyond the toleration: the evicted Pod is stopped",
       frozen,
       minutes(8),
       "agent not ready 0, web not ready 0 going; 2 run",
       "agent ready 0; 1 run",
     ],
     [
-      "for less than is tolerated, without container runtime: its containers ran on, and are found",
+      "runtime down within the toleration: its containers keep running and are adopted",
       runtime,
       minutes(2),
       "agent ready 0, web ready 0; 2 run",
       "agent ready 0, web ready 0; 2 run",
     ],
     [
-      "for longer, without container runtime: what was evicted ran on, and is ended",
+      "runtime down beyond the toleration: the evicted Pod keeps running, then is stopped",
       runtime,
       minutes(8),
       "agent ready 0, web ready 0 going; 2 run",
@@ -141,7 +147,7 @@ describe("a node that was away and is back", () => {
     expect(story(down, up, away)).toEqual([meanwhile, then])
   })
 
-  it("has its containers found by a kubelet that was killed, and nobody notices", () => {
+  it("has its containers adopted by a killed and restarted kubelet, with no visible effect", () => {
     expect(story(["process/kill", "kubelet"], ["process/start", "kubelet"], minutes(2))).toEqual([
       "agent ready 0, web ready 0; 2 run",
       "agent ready 0, web ready 0; 2 run",

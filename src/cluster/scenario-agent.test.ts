@@ -23,7 +23,7 @@ const start: PlayInput = {
   },
 }
 
-test("commands, reads and probes on nodes give one history: in shards, and resumed from a checkpoint", () => {
+test("commands, reads and probes on nodes give the same history in shards and when resumed from a checkpoint", () => {
   const [whole, sharded] = [1, 3].map((shards) => {
     const { setup, split } = openCluster(defaultTopology, { epochMicros, shards, strict: true })
     const world = new World(setup, split ? { split } : {})

@@ -31,13 +31,13 @@ spec:
 
 const files = (name: string): string | undefined => (name.startsWith("web-v3") ? undefined : `# ${name}`)
 
-/** What is said of a text, a line each. */
+/** The problems in a scenario file, one line each. */
 function said(text: string): readonly string[] {
   const read = readScenario(text, files)
   return "problems" in read ? read.problems.map((problem) => problemText("a.yaml", problem)) : []
 }
 
-it("a scenario as the format has it is read, with the texts of its files in it", () => {
+it("reads a valid scenario and inlines the files that it references", () => {
   const read = readScenario(good, files)
   expect(read).toMatchObject({
     scenario: {
@@ -89,12 +89,12 @@ test.each([
   ["at: 30s", "at: 30s\n    every: 1ms", "a.yaml:13:5: spec.timeline[0].every: must be at least 1s"],
   ["ZoneOutage", "PodKill", "spec.timeline[0].fault.duration: PodKill acts once"],
   ["metadata: {", "metadata: [", "a.yaml:3:27: "],
-])("%s that is %s is wrong at its place", (right, wrong, message) => {
+])("reports the position when %s is changed to %s", (right, wrong, message) => {
   expect(said(good.replace(right, wrong))[0]).toContain(message)
 })
 
-describe("a hostile text", () => {
-  it("is refused by a name, or read, and changes nothing outside it", () => {
+describe("a hostile file", () => {
+  it("is rejected with an error or read, without side effects", () => {
     const bomb = `a: &a [${"x,".repeat(50)}]\n${"bcdefgh"
       .split("")
       .map((key, i) => `${key}: &${key} [${`*${"abcdefgh"[i]},`.repeat(20)}]`)
@@ -114,7 +114,7 @@ describe("a hostile text", () => {
     expect(({} as { polluted?: unknown }).polluted).toBeUndefined()
   })
 
-  it("never throws, whatever is spoilt", () => {
+  it("never throws, however it is corrupted", () => {
     fc.assert(
       fc.property(
         fc.nat(good.length),
@@ -127,7 +127,7 @@ describe("a hostile text", () => {
   })
 })
 
-it("its published schema is that of its reader: `npx vitest run -u` writes it anew", async () => {
+it("the published schema matches the reader (update with `npx vitest run -u`)", async () => {
   const schema = {
     $schema: "http://json-schema.org/draft-07/schema#",
     title: "Scenario",

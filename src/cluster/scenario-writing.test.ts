@@ -17,7 +17,7 @@ const laptop = actorId(laptopOf(defaultTopology), 1)
 const director = directorOf(defaultTopology)
 const machine = (host: number): ActorId => actorId(host as HostId, 0)
 
-/** A world that was given so much, by seconds. */
+/** A saved world with these inputs. Times are in seconds. */
 function savedWith(...given: readonly (readonly [at: number, to: ActorId, body: object])[]): Saved {
   const inputs = given.map(([at, to, body], i) => ({ at: seconds(at), number: i + 1, to, body: body as Body }))
   return {
@@ -39,7 +39,7 @@ const written = (saved: Saved, from?: Micros): { readonly script: JsonObject; re
   return { script: read.scenario.script, left }
 }
 
-it("what somebody did in a cluster becomes a scenario that does it again, at the same times", () => {
+it("exports a user's actions as a scenario that repeats them at the same times", () => {
   const { script, left } = written(
     savedWith(
       [70, laptop, { type: "terminal/line", run: "1", line: "kubectl apply -f -", stdin: shop }],
@@ -70,7 +70,7 @@ it("what somebody did in a cluster becomes a scenario that does it again, at the
   expect(play).toMatchObject({ status: "passed", title: "What happened" })
 })
 
-it("what a scenario has no words for is named in the first lines of its file", () => {
+it("lists the actions that a scenario cannot express in the file's header", () => {
   const { text, left } = writeScenario(
     savedWith(
       [62, laptop, { type: "terminal/line", run: "1", line: "kubectl edit deployment web" }],
@@ -95,7 +95,7 @@ it("what a scenario has no words for is named in the first lines of its file", (
   expect(readScenario(text, () => undefined)).not.toHaveProperty("problems")
 })
 
-it("an instructor's faults join the script that was played, and end when they were ended", () => {
+it("appends an instructor's faults to the running script, with their actual durations", () => {
   const start = {
     type: "play/start",
     seed: 7,
@@ -122,7 +122,7 @@ it("an instructor's faults join the script that was played, and end when they we
   expect(script["stopWhen"]).toBeUndefined()
 })
 
-it("what an instructor and a learner did among each other comes to the same when it is played again", () => {
+it("replays interleaved instructor and learner actions with the same result", () => {
   const stage = boot(defaultTopology)
   const strike = (kind: string, node: string): string => {
     stage.tell({ type: "play/fault", fault: { kind, target: { names: [node] } } })
@@ -162,7 +162,7 @@ it("what an instructor and a learner did among each other comes to the same when
   expect(told(again.play).filter(([act]) => act !== "line")).toEqual(told(stage.play as PlayView))
 })
 
-it("users come when they came, and files that were written on the laptop are there again", () => {
+it("replays traffic at its original times, and recreates the files written on the laptop", () => {
   const flow = { id: "visitors", target: "web", path: "/", timeoutMillis: 2_000, from: "inside", keepAlive: false }
   const configMap = (name: string): string => `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}\n`
   const { script, left } = written(
@@ -206,7 +206,7 @@ it("users come when they came, and files that were written on the laptop are the
   expect(said("traffic('visitors').sent")).toBe("700")
 })
 
-it("what was done before somebody let the first fault happen belongs to the story, and Pods have the names that they had", () => {
+it("includes the actions before the first manual fault, so that Pods get the same names", () => {
   const stage = boot(defaultTopology)
   const pods = (each: Stage): string => {
     const asked = each.ask("pods('app=web').map(p, p.name + ' on ' + p.node)")

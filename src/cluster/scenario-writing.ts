@@ -17,14 +17,14 @@ import { hostsOf } from "./hosts.ts"
 import { inputsOf } from "./recording/branch-inputs.ts"
 import { defaultTopology, readTopology, type Topology } from "./topology.ts"
 
-/** What was played last in a cluster: enough to play it again. */
+/** The scenario that was last started in a cluster, with everything needed to run it again. */
 export interface Staged {
   readonly topology: Topology
   readonly script: JsonObject
   readonly seed: number
 }
 
-/** What is played at the moment at which a world was saved; undefined where nothing is. */
+/** The scenario that was running when the world was saved; undefined if there was none. */
 export function stagedIn(saved: Saved): Staged | undefined {
   const topology = topologyOf(saved)
   const start = startIn(saved)
@@ -47,21 +47,21 @@ function topologyOf({ topology, seed }: Saved): Topology | undefined {
 
 interface Written {
   readonly text: string
-  /** So many things that were done have no words in a scenario: the file names them in its first lines. */
+  /** The number of actions that a scenario cannot express. The file's header lists them. */
   readonly left: number
 }
 
-/** The most that is named of what was left out. */
+/** Limits on the header's list of omitted actions. */
 const namedMax = 100
 const namedLength = 160
 
 /**
- * Writes down what has happened in a world as a scenario: what was played, what an instructor did by hand, and what was entered and broken since
- * its clock began, at `begunAt`. Played again it does the same at the same times.
+ * Exports a session as a scenario: the script that was running, an instructor's manual faults, and the commands and
+ * faults since its clock started at `begunAt`. Running the result repeats them at the same times.
  */
 export function writeScenario(saved: Saved, begunAt: Micros = headStart): Written {
   const staged = stagedIn(saved)
-  // Where somebody pulls the strings in a cluster that was at work, what was done there before belongs to it.
+  // If faults were injected by hand into an existing cluster, the earlier actions in that cluster are exported too.
   const startedAt = startIn(saved)?.["seed"] === undefined ? headStart : begunAt
   const topology = topologyOf(saved) ?? defaultTopology
   const story = new Story(startedAt, hostsOf(topology), staged?.script ?? {})
@@ -106,18 +106,18 @@ export function writeScenario(saved: Saved, begunAt: Micros = headStart): Writte
   }
 }
 
-/** Comments: what else was done, and when. Whoever plays it again may have to do that by hand. */
+/** YAML comments that list the omitted actions and their times, so that they can be repeated by hand. */
 function leftOut(left: readonly string[]): string {
   if (left.length === 0) return ""
   const more = left.length > namedMax ? [`… and ${left.length - namedMax} more`] : []
-  // A comment has one line, and a file no signs that nobody can print.
+  // A comment must fit on one line and contain only printable characters.
   const lines = [...left.slice(0, namedMax), ...more].map(
     (line) => `#   ${line.replace(/[\p{C}\p{Z}]+/gu, " ").slice(0, namedLength)}\n`,
   )
   return `# Omitted because a scenario cannot express these actions:\n${lines.join("")}`
 }
 
-/** Fields that say something, for a file that people read. */
+/** Drops undefined and empty fields, to keep the file readable. */
 const there = (fields: Readonly<Record<string, Json | undefined>>): JsonObject =>
   Object.fromEntries(
     Object.entries(fields).flatMap(([name, value]) =>
@@ -125,7 +125,7 @@ const there = (fields: Readonly<Record<string, Json | undefined>>): JsonObject =
     ),
   )
 
-/** Faults that go on until something ends them. */
+/** A fault that has begun and not yet ended. */
 interface Open {
   readonly cue: { fault: JsonObject }
   readonly at: Micros
@@ -133,12 +133,15 @@ interface Open {
 
 const cuesMax = 100
 
-/** Commands of kubectl that only read, lines with another one in them, those that only a shell understands, and those in which somebody goes on writing. */
+/**
+ * Patterns for read-only kubectl commands, lines with a second kubectl command, lines that need a shell, and
+ * interactive commands.
+ */
 const reading = /^(get|describe|logs|explain|api-resources|api-versions|version|top|events|diff|attach|port-forward)\b/
 const another = /[|;&(`].*\b(kubectl|k)\s/
 const shellish = /[|;&<>$`\\]|\{\{/
 const interactive = /\b(exec|run|debug)\b.*\s(-\w*i\w*|--stdin)\b/
-/** Lines of a shell that leave nothing behind, and those that open a file in an editor. */
+/** Patterns for shell commands without side effects, output redirection, and commands that open an editor. */
 const looking =
   /^(ls|ll|cat|less|more|head|tail|grep|wc|diff|tree|find|pwd|echo|date|env|which|type|help|history|clear|watch|ping|dig|nslookup|host)\b[^>;&|(`]*$/
 const writing = />|\btee\b/
@@ -146,29 +149,32 @@ const editing = /^(?:vi|vim|nano|emacs|code|edit)\s+([\w./~-]+)$/
 
 type Line = Extract<TerminalInput, { readonly type: "terminal/line" }>
 
-/** What was typed at the laptop, as far as that is known: more of the line may come, and what it reads. */
+/** A command typed on the laptop, as known so far. Continuation lines and standard input may still follow. */
 interface Entry {
   line: string
   stdin: string | undefined
   readonly shell: string
-  /** The file that it opens in an editor. */
+  /** The file that the command opens in an editor. */
   readonly edits: string | undefined
   readonly cue: { readonly name: string; at: string; do: JsonObject }
 }
 
-/** Cues, one after the other. */
+/** Builds a scenario's timeline from recorded inputs. */
 class Story {
   readonly script: JsonObject
   readonly timeline: JsonObject[]
-  /** What could not be told, as it was done. */
+  /** Descriptions of the actions that could not be exported. */
   readonly left: string[] = []
   readonly #startedAt: Micros
   readonly #hosts: readonly HostSpec[]
   readonly #open = new Map<string, Open>()
   readonly #entries = new Map<string, Entry>()
-  /** The shells in which somebody did more than call kubectl: there is a folder, and there are names, that its next lines rely on. */
+  /**
+   * The shells that ran more than plain kubectl commands. Their later lines may depend on the working directory and
+   * variables.
+   */
   readonly #shells: string[] = []
-  /** The cues that the director knows, by whose number it names those by hand. */
+  /** The number of steps that the scenario runner knows. It numbers manual faults from this count. */
   #directed: number
 
   constructor(startedAt: Micros, hosts: readonly HostSpec[], script: JsonObject) {
@@ -210,7 +216,7 @@ class Story {
     if (ending.includes(text(type))) return this.#end(`${name}/${text(process)}`, at)
     if (type === "terminal/line" && !looking.test((body as Line).line.trim()))
       return this.#leave(at, `on ${name}: ${(body as Line).line}`)
-    // What goes on in a command, and what a learner told the play, makes no difference to others.
+    // Input to a running command, and a learner's input to the scenario runner, do not affect the cluster.
     if (!/^(play|terminal)\//.test(text(type))) this.#leave(at, `${text(type)} ${text(process)} ${name}`)
   }
 
@@ -239,7 +245,7 @@ class Story {
     this.#open.delete(key)
   }
 
-  /** A fault of the script itself that somebody ended before its time; false where the script does not say when it begins. */
+  /** Sets the duration of a scripted fault that was ended early. Returns false if the script gives it no start time. */
   #endOwn(name: string, at: Micros): boolean {
     const index = this.timeline.findIndex((cue) => cue["name"] === name)
     const cue = this.timeline[index]
@@ -261,7 +267,7 @@ class Story {
     if (interactive.test(typed)) return this.#leave(at, typed)
     const entry: Entry = { line, stdin, shell, edits, cue: { name: this.#newName(), at: this.#since(at), do: {} } }
     this.#entries.set(run, entry)
-    // What is edited is written down when it is saved.
+    // An edit is exported when the file is saved.
     if (edits !== undefined || /^edit\b/.test(words)) return
     if (stdin !== undefined && words === "apply -f -")
       entry.cue.do = { apply: { name: `${entry.cue.name}.yaml`, text: stdin } }
@@ -273,7 +279,7 @@ class Story {
 
   readonly #newName = (): string => `line-${this.timeline.length + this.left.length + 1}`
 
-  /** What is said to a line that runs. */
+  /** Handles input to a running command. */
   #goOn(at: Micros, input: Exclude<TerminalInput, Line>): void {
     const entry = this.#entries.get(input.run)
     if (!entry) return
@@ -290,7 +296,7 @@ class Story {
       })
     }
     if (input.type === "terminal/interrupt") {
-      // Nobody would end it.
+      // In a replay, nothing would interrupt the command.
       const index = "run" in cue.do ? this.timeline.indexOf(cue) : -1
       if (index < 0) return
       this.timeline.splice(index, 1)
@@ -299,12 +305,12 @@ class Story {
     if (input.type === "terminal/type" && isBegun(entry.line))
       entry.line = `${entry.line.replace(/\n$/, "")}\n${input.text}`
     else entry.stdin = (entry.stdin ?? "") + (input.type === "terminal/type" ? input.text : "")
-    // Who reads to the end goes on from there.
+    // A command that reads all of its input continues only at EOF.
     if (input.type === "terminal/eof") cue.at = this.#since(at)
     cue.do = this.#typed(entry)
   }
 
-  /** A line as it stands, in the shell where it was typed: the first one needs no name. */
+  /** A `run` action with the line as typed, in its original shell. The first shell needs no name. */
   #typed({ line, stdin, shell }: Pick<Entry, "line" | "stdin" | "shell">): JsonObject {
     if (!this.#shells.includes(shell)) this.#shells.push(shell)
     const number = this.#shells.indexOf(shell) + 1
@@ -328,7 +334,7 @@ class Story {
   readonly #since = (at: Micros): string => formatDuration(wholeMillis(at - this.#startedAt))
 }
 
-/** What users were told, as a script has it. */
+/** Converts a traffic input to a script's `traffic` action. */
 function usersOf(input: TrafficInput): JsonObject {
   if (input.type !== "traffic/start") return { name: input.id, rps: input.type === "traffic/rate" ? input.rate : 0 }
   const { id: name, target: to, rate: rps, path, from, keepAlive, timeoutMillis } = input
@@ -337,7 +343,7 @@ function usersOf(input: TrafficInput): JsonObject {
 
 const ending: readonly string[] = ["host/restart", "host/resume", "process/start", "process/resume"]
 
-/** The fault that does what a hand did to a machine, or to a process on it. */
+/** The fault kind that is equivalent to a manual action on a machine or on one of its processes. */
 function kindOf(type: string, process: string): FaultKind | undefined {
   const key = `${type} ${process}`.trim()
   return Object.hasOwn(kinds, key) ? kinds[key as keyof typeof kinds] : undefined

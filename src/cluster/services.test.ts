@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest"
 import type { HostNetwork } from "../net/host-network.ts"
 import { Laptop } from "../testing/laptop.ts"
 
-/** A cluster with a Deployment of three web servers behind the Service `web`, and a Pod to ask from. */
+/** A cluster with three web server Pods behind the Service `web`, and a client Pod. */
 function town(): Laptop {
   const laptop = new Laptop({ nodes: 3 })
   laptop.run(40)
@@ -19,7 +19,7 @@ const inBox = (laptop: Laptop, command: string, within = 5): string =>
   laptop.ask(`kubectl exec box -- ${command}`, within)
 
 describe("a Service", () => {
-  it("is found by its name, and leads to each of its Pods on whatever node they are", () => {
+  it("resolves by name and balances across its Pods on all nodes", () => {
     const laptop = town()
     expect(inBox(laptop, "nslookup web")).toMatch(
       /^Server:\t\t10\.96\.0\.10\nAddress:\t10\.96\.0\.10:53\n\nName:\tweb\.default\.svc\.cluster\.local\nAddress: 10\.\d+\.\d+\.\d+\n\n\[0\]$/,
@@ -35,7 +35,7 @@ describe("a Service", () => {
     expect(inBox(laptop, "wget -qO- http://web.default.svc.cluster.local/hostname")).toMatch(/^web-.*\[0\]$/s)
   })
 
-  it("refuses while it has no endpoints, and is no name where it was deleted", () => {
+  it("refuses connections without endpoints, and stops resolving once deleted", () => {
     const laptop = town()
     laptop.ask("kubectl scale deployment web --replicas=0")
     laptop.run(40)
@@ -52,7 +52,7 @@ describe("a Service", () => {
     )
   })
 
-  it("is reached by another name that stands for it, and its address knows its name", () => {
+  it("is reachable through an ExternalName alias, and its address has a reverse DNS record", () => {
     const laptop = town()
     laptop.ask("kubectl create service externalname shop --external-name web.default.svc.cluster.local")
     laptop.ask("kubectl create service externalname away --external-name db.example.org")
@@ -65,7 +65,7 @@ describe("a Service", () => {
     expect(laptop.ask(`nslookup ${address}`)).toContain(".in-addr.arpa\tname = web.default.svc.cluster.local.\n")
   })
 
-  it("is knocked at and talked to by nc", () => {
+  it("accepts port checks and requests from nc", () => {
     const laptop = town()
     const address = laptop.ask("kubectl get service web -o jsonpath={.spec.clusterIP}").replace("[0]", "")
     expect(inBox(laptop, "nc -zv web 80")).toBe(`web (${address}:80) open\n[0]`)
@@ -82,7 +82,7 @@ describe("a Service", () => {
     )
   })
 
-  it("does not answer to ping, its Pods do; and a server may be no more than a loop of nc", () => {
+  it("does not answer ping although its Pods do, and can be backed by an nc loop", () => {
     const laptop = town()
     const pod = laptop.ask("kubectl get pods -l app=web -o jsonpath={.items[0].status.podIP}").replace("[0]", "")
     expect(inBox(laptop, `ping -c 3 ${pod}`)).toMatch(
@@ -101,7 +101,7 @@ describe("a Service", () => {
     expect(inBox(laptop, "wget -qO- kubernetes:443")).toContain("HTTP/1.1 400")
   })
 
-  it("goes on by its address where DNS is gone, and by its name when that is back", () => {
+  it("stays reachable by address while DNS is down, and by name once DNS is back", () => {
     const laptop = town()
     const address = laptop.ask("kubectl get service web -o jsonpath={.spec.clusterIP}").replace("[0]", "")
     laptop.ask("kubectl -n kube-system scale deployment coredns --replicas=0")
@@ -113,7 +113,7 @@ describe("a Service", () => {
     expect(inBox(laptop, "wget -qO- web/hostname")).toMatch(/^web-/)
   })
 
-  it("keeps its last rules on a machine whose kube-proxy has ended, which sends to Pods that are gone", () => {
+  it("routes to deleted Pods from a node whose kube-proxy is frozen", () => {
     const laptop = town()
     const place = laptop.ask("kubectl get pod box -o jsonpath={.spec.nodeName}").replace("[0]", "")
     laptop.machine(place, { type: "process/hang", process: "kube-proxy" })
@@ -125,7 +125,7 @@ describe("a Service", () => {
     expect(inBox(laptop, "wget -qO- web/hostname")).toMatch(/^web-/)
   })
 
-  it("with affinity leads a client to the Pod that it had, as long as that is there", () => {
+  it("with session affinity keeps a client on one Pod as long as that Pod exists", () => {
     const laptop = town()
     laptop.ask('kubectl patch service web -p \'{"spec":{"sessionAffinity":"ClientIP"}}\'')
     laptop.run(5)
@@ -139,7 +139,7 @@ describe("a Service", () => {
     expect(new Set(Array.from({ length: 10 }, ask))).toEqual(new Set([next]))
   })
 
-  it("is reached again from a machine that was restarted: its rules went with its power, and its kube-proxy writes them anew", () => {
+  it("is reachable again from a rebooted node once kube-proxy has rewritten the lost rules", () => {
     const laptop = town()
     const place = laptop.ask("kubectl get pod box -o jsonpath={.spec.nodeName}").replace("[0]", "")
     const rules = (): number => {
@@ -159,7 +159,7 @@ describe("a Service", () => {
     expect(inBox(laptop, "wget -qO- web/hostname")).toMatch(/^web-/)
   })
 
-  it("is asked by curl, which says the status and fails as curl does", () => {
+  it("gives curl its real status output and exit codes", () => {
     const laptop = town()
     laptop.ask("kubectl run tools --image=nginx:1.27 --port 80")
     laptop.run(20)
@@ -180,7 +180,7 @@ describe("a Service", () => {
   })
 })
 
-it("a name is not found where the Corefile has no plugin that knows it", () => {
+it("a name does not resolve if no plugin in the Corefile serves it", () => {
   const laptop = town()
   laptop.ask(
     `kubectl -n kube-system patch configmap coredns --type merge -p '{"data":{"Corefile":".:53 {\\n errors\\n health\\n ready\\n}"}}'`,

@@ -14,14 +14,14 @@ import type { TrafficState } from "../traffic/memory.ts"
 import { readOnMachine } from "./scenario-agent.ts"
 import { resources } from "./store-keys.ts"
 
-/** Whoever stands above the stage: who directs a play within a world, or somebody outside it. */
+/** Read access to other actors' state, for the scenario runner inside a world or for code outside it. */
 interface Seat {
   readonly now: Micros
   readonly epochMicros: number
   overlook(program: string): readonly State[]
 }
 
-/** What can be seen from there. */
+/** Creates a reader of the cluster's current state. */
 export function sightFrom(seat: Seat): Sight {
   const members = (seat.overlook("etcd") as readonly Partial<MemberState>[])
     .filter((member): member is MemberState => member.store !== undefined)
@@ -38,7 +38,7 @@ export function sightFrom(seat: Seat): Sight {
   return { now: seat.now, epochMicros: seat.epochMicros, store, traffic: users?.flows }
 }
 
-/** The view of an observer outside the simulation, which may also read the machines of this shard directly. */
+/** A reader for code outside the simulation, which may also read the machines of this shard directly. */
 export function sightOfKernel(kernel: Kernel): Sight {
   return {
     ...sightFrom({
@@ -58,7 +58,7 @@ export function sightOfKernel(kernel: Kernel): Sight {
   }
 }
 
-/** What a member knows; `healthy`: how many voting members of its cluster know a leader. */
+/** Reads one etcd member's data. `healthy` is the number of voting members in its cluster that know a leader. */
 const storeSight = ({ store, term, leader, group }: MemberState, healthy: number): StoreSight => ({
   revision: store.revision,
   placeOf,

@@ -20,9 +20,9 @@ import { directorOf, terminalAt } from "./hosts.ts"
 import { sightOfKernel } from "./sight.ts"
 import type { Topology } from "./topology.ts"
 
-/** The director's own grid. */
+/** The scenario runner's evaluation interval. */
 const period = 100_000 as Micros
-/** So long a line in the terminal may take. */
+/** The timeout of a terminal command. */
 const lineMax = seconds(120)
 
 export interface CommandOptions {
@@ -39,20 +39,20 @@ export interface CommandResult {
   readonly problem: string
 }
 
-/** A cluster like the one on which a page opens. */
+/** Boots a cluster to the state in which the page would open it. */
 export function boot(topology: Topology): Stage {
   const stage = new Stage(topology)
   stage.run(headStart)
   return stage
 }
 
-/** A cluster without a page, in one thread: what plays, lessons and their audience do in it. */
+/** A single-threaded cluster without a UI, for running scenarios, lessons and scripted users. */
 export class Stage {
   readonly #topology: Topology
   readonly #world: World
   #lines = 0
 
-  /** A new cluster, or the same one at an earlier moment. */
+  /** Creates a new cluster, or resumes one from a checkpoint. */
   constructor(topology: Topology, from?: { readonly moment: Moment; readonly lines: number }) {
     this.#topology = topology
     this.#world = new World(
@@ -62,7 +62,7 @@ export class Stage {
     this.#lines = from?.lines ?? 0
   }
 
-  /** Another one, at this moment. */
+  /** An independent copy of the cluster in its current state. */
   fork(): Stage {
     return new Stage(this.#topology, { moment: this.#world.moment(), lines: this.#lines })
   }
@@ -71,7 +71,7 @@ export class Stage {
     return this.#world.now
   }
 
-  /** With nothing hidden. */
+  /** The current scenario run, with all hidden steps revealed. */
   get play(): PlayView | undefined {
     const state = this.#director
     return state && viewPlay(state, this.now, "lifted")
@@ -83,12 +83,12 @@ export class Stage {
     return performance ? warningsOf(performance) : []
   }
 
-  /** Whether a play has come to its end. */
+  /** Whether the scenario run has ended. */
   get isOver(): boolean {
     return this.#director?.performance?.endedAt !== undefined
   }
 
-  /** Leads to any moment so far, in the page too. */
+  /** A recording that can replay the cluster to any time so far, also in the page. */
   get recording(): Recording {
     return {
       version: 1,
@@ -100,7 +100,7 @@ export class Stage {
     }
   }
 
-  /** What an expression gives now. */
+  /** Evaluates a CEL expression against the current state. */
   ask(expression: string): Asked {
     return ask(expression, this.#director, this.sight)
   }
@@ -109,7 +109,7 @@ export class Stage {
     this.#world.run((this.now + time) as Micros)
   }
 
-  /** Runs until something is so, for so long at most; whether it is. It is looked at every so often. */
+  /** Runs until `holds` returns true, checking at intervals of `every`. Returns false if `within` passes first. */
   runUntil(holds: () => boolean, within: Micros, every = period): boolean {
     const end = this.now + within
     while (!holds()) {
@@ -136,7 +136,7 @@ export class Stage {
     return { output, problem: isOver ? problem : `the command did not finish within ${lineMax / 1e6} s` }
   }
 
-  /** Enters a line without waiting for it. The returned function tells its result so far. */
+  /** Starts a command without waiting for it. The returned function gives its result so far. */
   start(line: string, { stdin, host, shell }: CommandOptions = {}): () => CommandResult & { readonly isOver: boolean } {
     const terminal = terminalAt(host, this.#kernel.hosts, this.#topology)
     if (terminal === undefined)
@@ -189,7 +189,7 @@ export class Stage {
     return [...host.spec.units, ...(host.spec.kept ?? []), ...host.actors].some((each) => each?.name === process)
   }
 
-  /** Does something to a machine, or to a process on it; gives why that can't be, or "". */
+  /** Sends an input to a machine, or to a process on it. Returns an error message, or "". */
   handle(name: string, body: Body & { readonly process?: string }): string {
     const host = this.#kernel.hosts.find(({ spec, removed }) => spec.name === name && !removed)
     if (!host) return `machine "${name}" not found`
@@ -198,7 +198,7 @@ export class Stage {
     return ""
   }
 
-  /** What is given has happened at once, as in a page that is paused. */
+  /** Applies an input immediately, as the page does while it is paused. */
   #give(...[to, body]: Parameters<World["input"]>): void {
     this.#world.run(this.#world.input(to, body).at)
   }

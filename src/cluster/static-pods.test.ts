@@ -6,7 +6,7 @@ import { deployments, Lab, nginx } from "../testing/lab.ts"
 const parts = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const
 const plane = 1
 
-/** The mirror Pod of a part, as the server has it. */
+/** A component's mirror Pod, as stored in the API. */
 const mirrorOf = (lab: Lab, part: string): Pod | undefined =>
   (lab.all("Pod") as unknown as Pod[]).find(({ metadata }) => metadata.name === `${part}-control-plane`)
 
@@ -28,14 +28,14 @@ function settledLab(seed = 1): Lab {
   return lab
 }
 
-/** The processes of the Deployment's containers, by identity: they change where one is started again. */
+/** The container IDs of the Deployment's Pods. An ID changes when its container restarts. */
 const webProcesses = (lab: Lab): readonly (string | undefined)[] =>
   (lab.all("Pod") as unknown as Pod[]).flatMap(({ metadata, status }) =>
     metadata.namespace === "default" ? [status.containerStatuses?.[0]?.containerID] : [],
   )
 
 describe("a control plane of static Pods", () => {
-  it("is listed in kube-system: a mirror Pod for each part, Running and Ready, on a Node of its own", () => {
+  it("has a Running and Ready mirror Pod in kube-system for each component, on a dedicated Node", () => {
     const lab = new Lab()
     lab.run(seconds(40))
     const mirrors = parts.map((part) => mirrorOf(lab, part))
@@ -62,7 +62,7 @@ describe("a control plane of static Pods", () => {
     expect(node.spec.taints).toEqual([{ key: "node-role.kubernetes.io/control-plane", effect: "NoSchedule" }])
   })
 
-  it("leaves Pods Pending while the scheduler is stopped, and places them when it is started", () => {
+  it("leaves Pods Pending while the scheduler is stopped, and schedules them when it is started", () => {
     const lab = new Lab()
     lab.fault(plane, "process/stop", "kube-scheduler")
     lab.run(seconds(10))
@@ -80,7 +80,7 @@ describe("a control plane of static Pods", () => {
     expect(mirrorOf(lab, "kube-scheduler")).toBeDefined()
   })
 
-  it("leaves a deleted Pod gone while the controller manager is stopped, and replaces it when it is started", () => {
+  it("does not replace a deleted Pod until the stopped controller manager is started again", () => {
     const lab = settledLab()
     lab.fault(plane, "process/stop", "kube-controller-manager")
     lab.run(seconds(10))
@@ -92,7 +92,7 @@ describe("a control plane of static Pods", () => {
     expect(lab.pods().map(({ ready }) => ready)).toEqual([true, true, true])
   })
 
-  it("has its kubelet start a part again that was killed, counts that, and what runs keeps running", () => {
+  it("has the kubelet restart a killed component and count the restart, while workloads keep running", () => {
     const lab = settledLab()
     const running = webProcesses(lab)
     for (const part of parts) {
@@ -111,7 +111,7 @@ describe("a control plane of static Pods", () => {
     expect(lab.pods().map(({ ready }) => ready)).toEqual([true, true, true])
   })
 
-  it("backs off from a part that ends again and again", () => {
+  it("backs off restarting a component that keeps exiting", () => {
     const lab = new Lab()
     lab.run(seconds(20))
     for (let i = 0; i < 3; i++) {
@@ -128,7 +128,7 @@ describe("a control plane of static Pods", () => {
     expect([lab.process(plane, "kube-scheduler")?.condition, restartsOf(lab, "kube-scheduler")]).toEqual(["running", 3])
   })
 
-  it("runs on when a mirror Pod is deleted, which comes back as another one", () => {
+  it("keeps running when a mirror Pod is deleted, and recreates the mirror Pod", () => {
     const lab = settledLab()
     for (const part of parts) {
       const before = [mirrorOf(lab, part), lab.process(plane, part)?.id, restartsOf(lab, part)] as const
@@ -145,7 +145,7 @@ describe("a control plane of static Pods", () => {
     }
   })
 
-  it("keeps what etcd has on its host's disk when its container ends, when it is stopped, and when the host crashes", () => {
+  it("keeps etcd's data on the host's disk when etcd is killed or stopped, and when the host restarts", () => {
     const lab = settledLab()
     const uids = (): readonly unknown[] =>
       (lab.all("Pod") as unknown as Pod[])
@@ -166,7 +166,7 @@ describe("a control plane of static Pods", () => {
     expect(lab.pods().map(({ ready }) => ready)).toEqual([true, true, true, true])
   })
 
-  it("ends and starts parts that were stopped and started while their kubelet was away", () => {
+  it("applies component stops and starts that happened while the kubelet was down", () => {
     const lab = new Lab()
     lab.fault(plane, "process/stop", "kubelet")
     lab.fault(plane, "process/stop", "kube-scheduler")
@@ -184,7 +184,7 @@ describe("a control plane of static Pods", () => {
     ])
   })
 
-  it("asks a part that hangs until its probe has failed for long enough, then starts it again", () => {
+  it("restarts a hung component once its liveness probe has failed for long enough", () => {
     const lab = new Lab()
     lab.run(seconds(30))
     lab.fault(plane, "process/hang", "kube-scheduler")
@@ -195,7 +195,7 @@ describe("a control plane of static Pods", () => {
     expect(messages(lab)).toContain("Container kube-scheduler failed liveness probe, will be restarted")
   })
 
-  it("thaws a part that hung for a while without ending it", () => {
+  it("does not restart a component that hung only briefly", () => {
     const lab = new Lab()
     lab.run(seconds(30))
     const { id } = lab.process(plane, "kube-controller-manager") ?? {}
@@ -209,7 +209,7 @@ describe("a control plane of static Pods", () => {
     ])
   })
 
-  it("has a leader that lost its Lease end and start again", () => {
+  it("restarts a leader that lost its Lease", () => {
     const lab = settledLab()
     lab.fault(plane, "process/hang", "kube-apiserver")
     lab.run(seconds(30))

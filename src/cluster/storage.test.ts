@@ -36,7 +36,7 @@ const writer = (name: string, script: string): object => ({
   },
 })
 
-it("a Pod goes where its volume is, and the next one reads what the last one wrote", () => {
+it("a Pod is scheduled to its volume's node, and the next Pod reads what the previous one wrote", () => {
   const laptop = new Laptop({ nodes: 2 })
   laptop.ask("kubectl apply -f volume.yaml", 30)
   expect(laptop.ask("kubectl get pod writer -o wide")).toMatch(/Running.* node-1 /)
@@ -45,7 +45,7 @@ it("a Pod goes where its volume is, and the next one reads what the last one wro
   expect(laptop.ask("kubectl logs writer").match(/ UTC /g)).toHaveLength(2)
 })
 
-it("a claim gets the smallest volume that will do, its Pod waits for that, and what is written there outlives the Pod", () => {
+it("a claim binds the smallest sufficient volume, its Pod waits for the binding, and the data outlives the Pod", () => {
   const laptop = new Laptop({ nodes: 1 })
   const apply = (object: object, within = 5): string => laptop.ask("kubectl apply -f -", within, JSON.stringify(object))
   const why = (): string => laptop.ask(`kubectl get pod first -o "jsonpath={.status.conditions[0].message}"`)
@@ -74,7 +74,7 @@ it("a claim gets the smallest volume that will do, its Pod waits for that, and w
   expect(laptop.ask("kubectl delete pv small")).toContain('persistentvolume "small" deleted')
 })
 
-it("a claim that names no class gets the newest default one, also where that is made after it", () => {
+it("a claim without a class gets the newest default class, even one that is created later", () => {
   const laptop = new Laptop({ nodes: 1, provider: "bare-metal" })
   const apply = (...items: readonly object[]): string =>
     laptop.ask("kubectl apply -f -", 20, JSON.stringify({ apiVersion: "v1", kind: "List", items }))
@@ -94,7 +94,7 @@ it("a claim that names no class gets the newest default one, also where that is 
   ).toBe("early=usual late=better none= [0]")
 })
 
-it("a claim gets what a real cluster would give it, also where a volume was named, promised, or bound before a backup", () => {
+it("claims bind as in a real cluster, including named, pre-bound and restored volumes", () => {
   const laptop = new Laptop({ nodes: 1 })
   const volumeOf = (
     name: string,
@@ -142,7 +142,7 @@ it("a claim gets what a real cluster would give it, also where a volume was name
   expect(events).toContain('Cannot bind to requested volume "small": requested PV is too small')
 })
 
-it("a Pod waits for a folder that its volume says is there", () => {
+it("a Pod waits for a missing hostPath of type Directory", () => {
   const laptop = new Laptop({ nodes: 1 })
   const folder = {
     ...volume("folder", "4Gi"),
@@ -162,7 +162,7 @@ it("a Pod waits for a folder that its volume says is there", () => {
   expect(laptop.ask("kubectl get events")).toContain("hostPath type check failed: /mnt/folder is not a directory")
 })
 
-it("claims that wait for their Pods get a volume each, also where one Pod has two and others come at the same time", () => {
+it("WaitForFirstConsumer claims each get a volume, also when a Pod has two and other Pods are created concurrently", () => {
   const laptop = new Laptop({ nodes: 1 })
   const kept = (name: string): object => ({
     ...claim,

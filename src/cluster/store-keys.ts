@@ -1,10 +1,13 @@
 import { builtinRegistry } from "../api/kinds/index.ts"
 import { registryRoot, resourcesOf, type Resource } from "../apiserver/resources.ts"
 
-/** The resources that the server keeps, and where. */
+/** The built-in resources and their etcd prefixes. */
 export const resources = resourcesOf(builtinRegistry)
 
-/** Plurals of the API's own kinds whose objects lie under their group: to that place. No two kinds that are kept share a plural. */
+/**
+ * Maps a built-in plural to its etcd prefix, for the kinds that are stored under their API group. No two stored kinds
+ * share a plural.
+ */
 const grouped = new Map(
   builtinRegistry.kinds
     .map((kind) => resources.of({ apiGroup: kind.group, apiVersion: kind.version, resource: kind.plural }) as Resource)
@@ -16,7 +19,11 @@ function placeOf(prefix: string): string {
   return prefix.slice(registryRoot.length, -1)
 }
 
-/** "customresourcedefinitions/x", as the page says it, of "apiextensions.k8s.io/customresourcedefinitions/x"; "widgets.example.com/x" of "example.com/widgets/x", as anybody may call a custom resource what he likes. */
+/**
+ * Converts an etcd key to the page's key. "apiextensions.k8s.io/customresourcedefinitions/x" becomes
+ * "customresourcedefinitions/x". A custom resource keeps its group, because its plural can be anything:
+ * "example.com/widgets/x" becomes "widgets.example.com/x".
+ */
 export function pageKey(stored: string): string {
   const [group = "", plural = "", ...rest] = stored.split("/")
   if (!group.includes(".")) return stored
@@ -26,7 +33,7 @@ export function pageKey(stored: string): string {
 /** Whether the page's key is that of a custom resource. */
 export const isCustom = (key: string): boolean => key.slice(0, key.indexOf("/")).includes(".")
 
-/** The other way round. */
+/** The inverse of `pageKey`. */
 export function storedKey(key: string): string {
   const first = key.slice(0, key.indexOf("/"))
   const dot = first.indexOf(".")

@@ -7,24 +7,24 @@ import type { Recording } from "../sim/recording.ts"
 import { boot, type Stage } from "./stage.ts"
 import type { Topology } from "./topology.ts"
 
-/** How a play went. */
+/** The result of a scenario run. */
 export interface Performed {
-  /** As the audience sees it when all is told. */
+  /** The run's final view, with all hidden steps revealed. */
   readonly play: PlayView
-  /** When it ended, or was given up. */
+  /** When the run ended or timed out. */
   readonly until: Micros
-  /** Leads to any moment of it, in the page too. */
+  /** A recording that can replay the run to any time, also in the page. */
   readonly recording: Recording
   /** Failed steps and likely mistakes of the author, with paths into the script. */
   readonly warnings: readonly Problem[]
 }
 
-/** So long a play may take that nothing else ends. */
+/** The timeout of a run that does not end by itself. */
 const longest = minutes(60)
-/** Between two looks whether it is over. */
+/** The interval between checks of whether the run has ended. */
 const look = seconds(2)
 
-/** Plays without a page: a cluster that has run its first minute, from which every seed goes its own way. */
+/** Runs scenarios without a UI. It boots a cluster for its first minute once, and forks it for each run. */
 export class Theatre {
   readonly #booted: Stage
 
@@ -32,7 +32,7 @@ export class Theatre {
     this.#booted = boot(topology)
   }
 
-  /** Plays a script to its end. */
+  /** Runs a script to its end. */
   play(script: JsonObject, seed: number): Performed {
     const stage = this.#booted.fork()
     stage.tell({ type: "play/start", script, seed })

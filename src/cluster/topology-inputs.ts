@@ -7,20 +7,23 @@ import type { Body, HostId } from "../sim/types.ts"
 import { anotherWorker, registry, zoneName } from "./hosts.ts"
 import { nodesMax, zonesMax, type Topology } from "./topology.ts"
 
-/** What somebody does to the machines of a cluster that runs: inputs to the fabric. A zone is there as long as a machine is in it. */
+/**
+ * An input to the fabric that adds machines to a running cluster or removes them. A zone exists as long as it has a
+ * machine.
+ */
 export type TopologyInput =
   | { readonly type: "topology/add-node"; readonly zone: string }
   | { readonly type: "topology/remove-node"; readonly node: string }
   | { readonly type: "topology/remove-zone"; readonly zone: string }
 
-/** The zones that a cluster can have, by name. */
+/** The names of all possible zones. */
 const zoneNames: readonly string[] = Array.from({ length: zonesMax }, (_, i) => zoneName(i))
 
 export type TopologyReason = Reason<
   "zone/unknown" | "zone/plane" | "zone/empty" | "zone/many" | "node/many" | "node/plane" | "node/none"
 >
 
-/** Why an input does nothing; undefined where it does what it says. */
+/** The reason for rejecting an input; undefined if it is valid. */
 export function refusalOf(members: readonly Member[], input: TopologyInput): TopologyReason | undefined {
   switch (input.type) {
     case "topology/add-node":
@@ -42,20 +45,22 @@ export function refusalOf(members: readonly Member[], input: TopologyInput): Top
   }
 }
 
-/** The first zone in which no machine is, for one more; or why there can't be one. */
+/** The first zone without machines, or the reason why no zone can be added. */
 export function nextZone(members: readonly Member[]): { readonly zone: string } | { readonly refused: TopologyReason } {
   const taken = new Set(present(members).map(zoneOf))
   const zone = zoneNames.find((name) => !taken.has(name))
   return zone === undefined ? { refused: because("zone/many", { max: zonesMax }) } : { zone }
 }
 
-/** What an input does to the hosts of a cluster of that topology; undefined where it is none of these. What is refused changes nothing. */
+/**
+ * The hosts that an input adds or removes; undefined if it is not a topology input. A rejected input changes nothing.
+ */
 export function changeOf(topology: Topology, members: readonly Member[], body: Body): Change | undefined {
   if (body.type === "topology/launch-node") return launchOf(members, (body as Body & { readonly node: string }).node)
   if (!isTopologyInput(body)) return undefined
   if (refusalOf(members, body)) return { joins: [], leaves: [] }
   if (body.type !== "topology/add-node") return { joins: [], leaves: leaversOf(members, body) }
-  // Names and addresses are never used again: they follow from how many there were.
+  // Names and addresses are never reused: they derive from the number of workers ever added.
   const worker = anotherWorker(topology, members.filter(isWorker).length, body.zone)
   const pulls = worker.units.length > 0 && !members.some(({ spec }) => spec.name === "registry")
   return { joins: pulls ? [registry(topology), worker] : [worker], leaves: [] }
@@ -83,7 +88,7 @@ const fields: Readonly<Record<TopologyInput["type"], string>> = {
   "topology/remove-zone": "zone",
 }
 
-/** Whether it is one of these inputs, and whole. */
+/** Whether the body is a well-formed topology input. */
 function isTopologyInput(body: Body): body is TopologyInput {
   const field = Object.hasOwn(fields, body.type) ? fields[body.type as TopologyInput["type"]] : undefined
   return field !== undefined && typeof (body as unknown as JsonObject)[field] === "string"

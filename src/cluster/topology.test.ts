@@ -24,7 +24,7 @@ const daemonSet = {
   },
 }
 
-/** A cluster to whose machines something is done. */
+/** A test cluster whose machines can be added and removed. */
 class Yard extends Lab {
   constructor(topology: Partial<Topology> = {}) {
     super(1, { zones: 2, nodes: 2, ...topology })
@@ -34,7 +34,7 @@ class Yard extends Lab {
     this.world.input(0 as ActorId, input as Body)
   }
 
-  /** "node-1 True" of each worker's Node. */
+  /** Each worker Node's name and Ready status, such as "node-1 True". */
   nodes(): readonly string[] {
     const nodes = this.all("Node") as readonly unknown[] as readonly NodeSeen[]
     return nodes
@@ -44,7 +44,7 @@ class Yard extends Lab {
       )
   }
 
-  /** The nodes of Pods that are ready and whose names begin so. */
+  /** The nodes of the ready Pods whose names start with `prefix`. */
   placed(prefix: string): readonly string[] {
     return this.pods()
       .filter(({ name, ready }) => ready && name.startsWith(prefix))
@@ -54,7 +54,7 @@ class Yard extends Lab {
 }
 
 describe("a machine that is added", () => {
-  it("boots, registers, and takes what is for it: the DaemonSet's Pod, and its share of new ones", () => {
+  it("boots, registers, and gets its DaemonSet Pod and its share of new Pods", () => {
     const yard = new Yard()
     yard.ask("POST", "/apis/apps/v1/namespaces/default/daemonsets", daemonSet)
     yard.run(seconds(10))
@@ -77,7 +77,7 @@ describe("a machine that is added", () => {
     expect(yard.placed("web")).toEqual(["node-1", "node-2", "node-3"])
   })
 
-  it("is the first of a cluster without nodes, and brings the registry from which it pulls", () => {
+  it("to a cluster without nodes also adds the registry that it pulls from", () => {
     const yard = new Yard({ nodes: 0 })
     yard.ask("POST", deployments, nginx("nginx:1.27", 1))
     yard.run(seconds(5))
@@ -88,8 +88,8 @@ describe("a machine that is added", () => {
   })
 })
 
-describe("a machine that is taken away", () => {
-  it("leaves its Node behind on bare metal, Unknown, and its Pods come elsewhere when they have tolerated that", () => {
+describe("a machine that is removed", () => {
+  it("leaves an Unknown Node on bare metal, and its Pods are replaced when their toleration expires", () => {
     const yard = new Yard({ provider: "bare-metal" })
     yard.ask("POST", deployments, nginx("nginx:1.27", 2))
     yard.run(seconds(15))
@@ -107,7 +107,7 @@ describe("a machine that is taken away", () => {
     expect(yard.nodes()).toEqual(["node-1 True", "node-2 Unknown"])
   })
 
-  it("is forgotten when its Node is deleted: its Pods are replaced at once, and nothing comes back", () => {
+  it("has its Pods replaced immediately once its Node is deleted, and never returns", () => {
     const yard = new Yard()
     yard.ask("POST", deployments, nginx("nginx:1.27", 2))
     yard.ask("POST", "/apis/apps/v1/namespaces/default/daemonsets", daemonSet)
@@ -129,7 +129,7 @@ describe("a machine that is taken away", () => {
   })
 })
 
-it("a kubelet whose Node is deleted registers again when it is started again, and not before", () => {
+it("a kubelet whose Node is deleted registers again only when it restarts", () => {
   const yard = new Yard()
   yard.line("kubectl delete node node-2")
   yard.run(minutes(5))
@@ -139,6 +139,6 @@ it("a kubelet whose Node is deleted registers again when it is started again, an
   expect(yard.nodes()).toEqual(["node-1 True", "node-2 True"])
 })
 
-it("zones do not make a cluster larger than any can be", () => {
+it("nodesPerZone cannot exceed the total node limit", () => {
   expect(readTopology({ zones: 2, nodesPerZone: 2_501 })).toEqual({ error: expect.stringContaining("5002 nodes") })
 })

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest"
 import { sharedText } from "../testing/tables.ts"
 import { compareWithRecording, nodeBack, nodeKilled, pods, workloads } from "../testing/traces.ts"
 
-describe("a real control plane did the same", () => {
+describe("agreement with a real control plane", () => {
   for (const scenario of [nodeKilled, nodeBack, ...workloads, ...pods]) {
     const recording = `traces/${scenario.name}.jsonl`
     if (sharedText(recording) === undefined) {

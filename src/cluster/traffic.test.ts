@@ -12,7 +12,7 @@ import { openCluster } from "./cluster.ts"
 import { objectsOf } from "./observe.ts"
 import { defaultTopology } from "./topology.ts"
 
-/** A web server that needs four seconds until it listens. */
+/** A web server that takes four seconds to start listening. */
 const slowServer: Program = {
   ...(webServer as Program),
   start(context, config) {
@@ -22,7 +22,7 @@ const slowServer: Program = {
   },
 }
 
-/** A whole cluster, whose users send what they are told to. */
+/** A full cluster with controllable user traffic. */
 class Shop {
   readonly world: World
   readonly #users: HostId
@@ -55,7 +55,7 @@ class Shop {
     this.world.input(this.#process("client"), requestOf(++this.#asked, method, path, body) as Body)
   }
 
-  /** `rate` requests a second to the Service, by its name, or to nodes from outside. */
+  /** Starts `rate` requests per second, to the Service by name or to a node from outside. */
   send(
     rate: number,
     to: { readonly target: string; readonly from: string; readonly keepAlive?: boolean } = {
@@ -78,7 +78,7 @@ class Shop {
     this.world.input(this.#process("traffic"), { type: "traffic/stop", id: "web" } as Body)
   }
 
-  /** Something is done to a machine, or to a process of it. */
+  /** Sends a fault input to a machine or one of its processes. */
   fault(name: string, body: object): void {
     const index = this.world.kernels[0]?.hosts.findIndex(({ spec }) => spec.name === name) ?? 0
     this.world.input(actorId((index + 1) as HostId, 0), body as Body)
@@ -124,7 +124,7 @@ const service: JsonObject = {
   spec: { selector: { app: "web" }, ports: [{ port: 80 }] },
 }
 
-/** A Deployment whose Pods' container has these fields besides. */
+/** A Deployment whose container has these additional fields. */
 function web(container: JsonObject): JsonObject {
   const deployment = structuredClone(nginx()) as {
     spec: JsonObject & { template: { spec: JsonObject & { containers: JsonObject[] } } }
@@ -148,7 +148,7 @@ function openShop(container: JsonObject = {}, server?: Program): Shop {
   return shop
 }
 
-it("fails on a dead node's share of requests, from the crash until its Pod is not ready any more", () => {
+it("fails a dead node's share of requests from the crash until its Pod is marked not ready", () => {
   const shop = openShop()
   const [victim = ""] = shop.nodes()
   const share = shop.nodes().filter((node) => node === victim).length / 3
@@ -157,10 +157,10 @@ it("fails on a dead node's share of requests, from the crash until its Pod is no
   shop.run(80)
   const failing = shop.buckets.filter((bucket) => failuresOf(bucket) > 0)
   const [first, last] = [failing[0]?.at ?? 0, failing.at(-1)?.at ?? 0]
-  // Each gives up after two seconds.
+  // Each request times out after two seconds.
   expect(first - crashedAt).toBeGreaterThan(seconds(1.8))
   expect(first - crashedAt).toBeLessThan(seconds(2.6))
-  // A node that is silent for 40 to 55 s is unknown, and its Pods are not ready.
+  // After 40 to 55 s without heartbeats the Node is Unknown, and its Pods are not ready.
   expect(last - crashedAt).toBeGreaterThan(seconds(40))
   expect(last - crashedAt).toBeLessThan(seconds(60))
   expect(shop.nodes()).not.toContain(victim)
@@ -191,15 +191,15 @@ function failedInRollout(container: JsonObject, server?: Program): number {
 
 const readinessProbe = { httpGet: { path: "/", port: 80 }, periodSeconds: 1 }
 
-it("loses no request in a rolling update where Pods wait before they end, some where they do not, and more where nobody asks whether they are ready", () => {
+it("loses no request in a rolling update with a preStop delay, some without it, and more without a readiness probe", () => {
   expect(failedInRollout({ readinessProbe, lifecycle: { preStop: { sleep: { seconds: 5 } } } })).toBe(0)
   const hasty = failedInRollout({ readinessProbe })
   expect(hasty).toBeGreaterThan(0)
-  // Servers that need their time, and that nobody asks whether they are ready.
+  // Slow-starting servers, with and without a readiness probe.
   expect(failedInRollout({ readinessProbe }, slowServer)).toBeLessThan(failedInRollout({}, slowServer) / 2)
 })
 
-it("is served for five minutes without an API server as before", () => {
+it("keeps serving traffic for five minutes without an API server", () => {
   const shop = openShop()
   shop.fault("control-plane", { type: "process/stop", process: "kube-apiserver" })
   shop.run(300)
@@ -209,7 +209,7 @@ it("is served for five minutes without an API server as before", () => {
   expect(shop.flow.answered).toBeGreaterThan(50 * 360)
 })
 
-it("from outside goes to the node's own Pods where the Service is to keep its clients' addresses, and is dropped where there are none", () => {
+it("with externalTrafficPolicy Local, sends external traffic only to a node's own Pods and drops it on other nodes", () => {
   const shop = openShop()
   shop.stop()
   shop.ask("PATCH", `${deployments}/web`, { spec: { replicas: 1 } })

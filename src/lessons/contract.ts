@@ -1,18 +1,18 @@
 import type { JsonObject } from "../base/json.ts"
 
-/** The texts of a lesson's folder by their names there: "lesson.md", "start/shop.yaml". Images are `data:` URLs. */
+/** The contents of a lesson's files by relative path: "lesson.md", "start/shop.yaml". Images are `data:` URLs. */
 export type Files = Readonly<Record<string, string>>
 
-/** CEL, as conditions and values of lessons are written. */
+/** The CEL source of a condition or value in a lesson. */
 export type Expression = string
 
-/** A text with values of this very run in it. */
+/** Text with embedded expressions, whose values come from the running cluster. */
 export type Template = readonly (string | Value)[]
 export interface Value {
   readonly value: Expression
 }
 
-/** Words as they stand in a lesson: what Markdown there makes of them, and nothing that a page would run. */
+/** An inline Markdown element of a lesson. It never contains anything that the page would execute. */
 export type Word =
   | string
   | Value
@@ -22,7 +22,7 @@ export type Word =
   /** `to` is a URL, a mark ("#before"), a pane ("view:terminal"), a view ("diagram:pod") or a term ("glossary:pod"). */
   | { readonly type: "link"; readonly to: string; readonly words: readonly Word[] }
 
-/** Views beside the picture to which a lesson's links may lead. */
+/** The panes beside the diagram that a lesson can link to. */
 export const views = ["details", "editor", "objects", "events", "terminal", "traffic", "compare", "outline"] as const
 
 /** The diagram's views, in the order of the switcher. Links, lessons and embeds use these ids. */
@@ -60,16 +60,16 @@ export type Block =
   | { readonly type: "table"; readonly rows: readonly (readonly (readonly Word[])[])[] }
   | { readonly type: "quote"; readonly blocks: readonly Block[] }
 
-/** One thing of a lesson at a time, in order. */
+/** One step of a lesson. Steps are shown in order. */
 export type Step = {
   /** The diagram view to switch to when the step opens. */
   readonly view?: DiagramView
 } & (
   | { readonly type: "words"; readonly blocks: readonly Block[] }
-  /** A moment to go back to. */
+  /** A named point in time that the learner can rewind to. */
   | { readonly type: "mark"; readonly id: string; readonly blocks: readonly Block[] }
   | Prediction
-  /** The cluster runs until that is so, `speed` times as fast as the clock. */
+  /** Runs the cluster until `until` holds, at `speed` times real time. */
   | {
       readonly type: "run"
       readonly id?: string
@@ -77,16 +77,16 @@ export type Step = {
       readonly speed: number
       readonly blocks: readonly Block[]
     }
-  /** What happened, beside what was predicted; or, for a goal, what is to be said to who has reached it. */
+  /** Compares the outcome with a prediction or, for a goal, gives the explanation that is shown once it is reached. */
   | { readonly type: "explain"; readonly for: string; readonly blocks: readonly Block[] }
-  /** A part of the picture that is pointed at as long as this is what is read. */
+  /** Highlights an element of the diagram while this step is being read. */
   | {
       readonly type: "spotlight"
       readonly on: Template
       readonly wish: Wish | undefined
       readonly blocks: readonly Block[]
     }
-  /** What is to be reached, and what helps, a little more each time. */
+  /** A goal for the learner to reach, with increasingly specific hints. */
   | {
       readonly type: "check"
       readonly goal: string
@@ -96,7 +96,10 @@ export type Step = {
   | { readonly type: "debrief"; readonly blocks: readonly Block[] }
 )
 
-/** What a part of the picture asks for, in its own words, and the line of kubectl that does it; without one an object says why it is there, and a part of a machine opens its menu. */
+/**
+ * A button on a highlighted element: its label, and the kubectl command that it runs. Without a command, an object
+ * opens its "Why?" explanation and a machine's component opens its menu.
+ */
 export interface Wish {
   readonly words: string
   readonly line: Template | undefined
@@ -106,24 +109,24 @@ export interface Prediction {
   readonly type: "predict"
   readonly id: string
   readonly blocks: readonly Block[]
-  /** None where a number is asked for. */
+  /** Empty if the answer is a number. */
   readonly choices: readonly {
     readonly id: string
     readonly words: readonly Word[]
     readonly feedback?: readonly Block[]
   }[]
-  /** What is asked for in numbers: "seconds", "Pods". */
+  /** The unit of a numeric answer: "seconds", "Pods". */
   readonly unit: string
-  /** What it comes to: the choice that is right, or what tells it from the run when it is explained. */
+  /** The correct answer: a choice's id, or an expression that is evaluated when the prediction is explained. */
   readonly truth: string | Value
 }
 
 export interface Lesson {
   readonly id: string
   readonly title: string
-  /** What its words are in, where that is another language than English. */
+  /** The lesson's language, if it is not English. */
   readonly language?: string
-  /** Lessons that should come before. */
+  /** The prerequisite lessons. */
   readonly needs: readonly string[]
   readonly minutes: number
   /** One sentence for the course page. */
@@ -133,18 +136,18 @@ export interface Lesson {
   /** The diagram view that it starts with. */
   readonly view?: DiagramView | undefined
   readonly cluster: JsonObject
-  /** What the picture lights; the rest is dimmed. */
+  /** The diagram elements to highlight; the rest is dimmed. */
   readonly focus: readonly string[]
-  /** What is real here and what is simplified, by subject. */
+  /** How faithful the simulation is, by subject. */
   readonly fidelity: Readonly<Record<string, Fidelity>>
-  /** The predictions that are asked for again, days later. */
+  /** The ids of the predictions that are asked again days later. */
   readonly recap: readonly string[]
   readonly steps: readonly Step[]
-  /** What is played in its cluster, for who directs plays. */
+  /** The script that the scenario runner executes in the lesson's cluster. */
   readonly script: JsonObject
 }
 
-/** A lesson as a list shows it. */
+/** A lesson's entry in the course list. */
 export interface LessonTitle extends Pick<Lesson, "id" | "title" | "minutes" | "needs" | "summary" | "exam"> {
   /** Its folder: "30-silent-node". */
   readonly folder: string
@@ -157,7 +160,7 @@ export interface Course {
   readonly lessons: readonly LessonTitle[]
 }
 
-/** A drill as a list shows it. */
+/** A drill's entry in the course list. */
 export interface DrillTitle {
   /** Its path in the course directory, and the last part of that path. */
   readonly path: string
@@ -171,7 +174,7 @@ export interface DrillTitle {
   readonly tasks?: number
 }
 
-/** What the course page lists. */
+/** The courses and drills that the course page lists. */
 export interface Catalog {
   readonly courses: readonly Course[]
   readonly drills: readonly DrillTitle[]
@@ -189,12 +192,12 @@ export interface Library extends Catalog {
 
 export type Fidelity = "real" | "simplified" | "not simulated"
 
-/** What is wrong with a file, where somebody who writes it can find it. */
+/** An error in a lesson file, with its location. */
 export interface Problem {
   readonly file: string
-  /** From 1. */
+  /** Starts at 1. */
   readonly line: number
-  /** "goal.within"; "" where it is no field. */
+  /** A field path such as "goal.within"; "" if the error is not in a field. */
   readonly field: string
   readonly message: string
 }

@@ -1,7 +1,10 @@
 import { unreachable } from "../base/assert.ts"
 import type { Block, Expression, Lesson, Step, Template, Word } from "./contract.ts"
 
-/** What a step wants to know of the run when it opens, each expression once; an explanation also what the prediction comes to that it explains. */
+/**
+ * The distinct expressions to evaluate when a step opens. For an explanation they include the correct answer of its
+ * prediction.
+ */
 export function expressionsOf(step: Step, { steps }: Pick<Lesson, "steps">): readonly Expression[] {
   const words = [...wordsIn(step.blocks)]
   if (step.type === "predict") words.push(...step.choices.flatMap((choice) => wordsAmong(choice.words)))
@@ -20,7 +23,7 @@ function expressionsIn(word: Word): readonly Expression[] {
   return word.type === "code" ? word.text.flatMap((part) => (typeof part === "string" ? [] : [part.value])) : []
 }
 
-/** All words of a text, those within others after them. */
+/** All inline elements of the blocks, each followed by those nested in it. */
 export const wordsIn = (blocks: readonly Block[]): readonly Word[] =>
   blocks.flatMap((block): readonly Word[] => {
     switch (block.type) {

@@ -66,7 +66,7 @@ export interface Progress {
 /** The progress of a new learner. */
 export const noProgress: Progress = { version: 2, journeys: {}, recaps: [], scenarios: {} }
 
-/** What could be read of a progress file. */
+/** The readable part of a progress file. */
 export interface ProgressRead {
   readonly progress: Progress
   /** The fields and entries that were left out, and why. */
@@ -75,7 +75,7 @@ export interface ProgressRead {
   readonly clusters: readonly Json[]
 }
 
-/** Reads progress of any version. An unknown field or a damaged entry costs only itself. */
+/** Reads progress of any version. An unknown field or a damaged entry is skipped, and the rest is kept. */
 export function readProgress(content: string): ProgressRead | { readonly error: string } {
   let value: Json
   try {

@@ -3,7 +3,7 @@ import { daysUntil, dueRecap, firstRecap, nextRecap, type Recap } from "./recap.
 
 const day = 86_400_000
 
-test("a question returns after 1, 3, 7 and 21 days, and then no more; who forgets is asked tomorrow", () => {
+test("repeats a question after 1, 3, 7 and 21 days, and the next day after a wrong answer", () => {
   let recap: Recap | undefined = firstRecap("silent-node", "noticed", 0)
   let now = 0
   const waits: number[] = []
@@ -21,7 +21,7 @@ test("a question returns after 1, 3, 7 and 21 days, and then no more; who forget
   })
 })
 
-test("of several that are due the one that has waited longest is asked", () => {
+test("asks the longest overdue question first", () => {
   const [late, later] = [firstRecap("a", "late", 0), firstRecap("a", "later", day)]
   expect(dueRecap([later, late], 5 * day)).toBe(late)
 })

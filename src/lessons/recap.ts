@@ -1,19 +1,19 @@
 const dayMillis = 86_400_000
-/** After so many days a question returns, each time that it was remembered. */
+/** The spaced repetition intervals, indexed by the number of correct answers in a row. */
 const returnsAfterDays = [1, 3, 7, 21] as const
 
-/** A question that returns. */
+/** A question scheduled for spaced repetition. */
 export interface Recap {
   readonly lesson: string
   readonly prediction: string
-  /** How often it was remembered. */
+  /** The number of correct answers in a row. */
   readonly remembered: number
-  /** When it is asked again, and when it was last, by the wall's clock in milliseconds. */
+  /** When the question is next due and when it was last asked, in wall-clock milliseconds. */
   readonly dueAt: number
   readonly askedAt: number
 }
 
-/** A question that was answered in a lesson comes back the next day. */
+/** Schedules a question that was answered in a lesson for the next day. */
 export const firstRecap = (lesson: string, prediction: string, now: number): Recap => ({
   lesson,
   prediction,
@@ -22,14 +22,17 @@ export const firstRecap = (lesson: string, prediction: string, now: number): Rec
   askedAt: now,
 })
 
-/** When it returns after an answer: later where it was remembered, tomorrow where it was not; undefined where it was remembered for the last time. */
+/**
+ * Reschedules a question: at the next interval after a correct answer, tomorrow after a wrong one. Undefined after the
+ * last interval.
+ */
 export function nextRecap(recap: Recap, right: boolean, now: number): Recap | undefined {
   const remembered = right ? recap.remembered + 1 : 0
   const days = returnsAfterDays[remembered]
   return days === undefined ? undefined : { ...recap, remembered, dueAt: now + days * dayMillis, askedAt: now }
 }
 
-/** The one that has waited longest, of those that are due. */
+/** The question that has been due for longest. */
 export const dueRecap = (recaps: readonly Recap[], now: number): Recap | undefined =>
   recaps.filter(({ dueAt }) => dueAt <= now).toSorted((a, b) => a.dueAt - b.dueAt)[0]
 

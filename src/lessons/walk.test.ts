@@ -25,7 +25,7 @@ const lesson: Lesson = {
   steps,
 }
 
-test("a lesson opens up to what waits for its reader, marks moments when they are reached, and asks what it wants to tell then", () => {
+test("opens steps up to the first that waits for the learner, and emits their marks and expressions", () => {
   const [first, asked] = begin(lesson)
   expect([first.open, waiting(lesson, first)]).toEqual([2, 1])
   expect(asked).toEqual([{ type: "ask", step: 0, expressions: ["a"] }])
@@ -45,7 +45,7 @@ test("a lesson opens up to what waits for its reader, marks moments when they ar
   })
   const [done] = leave(lesson, watched, 5, "skipped")
   expect([done.open, waiting(lesson, done)]).toEqual([steps.length, undefined])
-  // Nothing waits in a lesson that has not begun, either.
+  // No step is waiting in a lesson that has not begun either, but it is not at its end.
   expect([{ ...first, open: 0 }, first, watched, done].map((walk) => isAtEnd(lesson, walk))).toEqual([
     false,
     false,
@@ -54,7 +54,7 @@ test("a lesson opens up to what waits for its reader, marks moments when they ar
   ])
 })
 
-test("what explains a goal is not for who left it out", () => {
+test("hides the explanation of a skipped goal", () => {
   const explain: Step = { type: "explain", for: "g", blocks: [] }
   const check = steps.findIndex(({ type }) => type === "check")
   const walk = (how: "done" | "skipped"): Parameters<typeof isVoid>[1] => ({
@@ -64,14 +64,14 @@ test("what explains a goal is not for who left it out", () => {
   expect([walk("done"), walk("skipped")].map((each) => isVoid(lesson, each, explain))).toEqual([false, true])
 })
 
-test("only what waits can be left, and a guess may change until it is explained", () => {
+test("completes only the waiting step, and lets a guess change until it is explained", () => {
   const [first] = begin(lesson)
   expect(leave(lesson, first, 3, "done")).toEqual([first, []])
   const [once] = guess(lesson, first, 1, "4")
   expect(guess(lesson, once, 1, "400")[0]).toEqual({ ...once, guesses: { long: "400" } })
 })
 
-test("a number is right where it is near, and a choice where it is the one", () => {
+test("grades a number by its distance from the answer, and a choice by equality", () => {
   expect(["42", "36", "25", "5", "many"].map((answer) => verdictOf({ choices: [] }, answer, "42"))).toEqual([
     "right",
     "right",

@@ -1,32 +1,32 @@
 import type { Expression, Lesson, Prediction, Step } from "./contract.ts"
 import { expressionsOf } from "./expressions.ts"
 
-/** How far a reader has come in a lesson: plain data, which a browser keeps. */
+/** A learner's position in a lesson, as plain data that the browser stores. */
 export interface Walk {
-  /** So many steps are open. The last one may wait for its reader. */
+  /** The number of open steps. The last one may be waiting for the learner. */
   readonly open: number
-  /** Steps that waited and are behind: done, or left out. */
+  /** The interactive steps that are finished, by index. */
   readonly past: Readonly<Record<number, "done" | "skipped">>
-  /** What the reader expects, by prediction. */
+  /** The learner's guesses, by prediction id. */
   readonly guesses: Readonly<Record<string, string>>
-  /** What the run had to say when a step opened: a text for each expression. */
+  /** The value of each expression at the time that its step opened, by step index. */
   readonly values: Readonly<Record<number, Readonly<Record<Expression, string>>>>
 }
 
-/** What is to be done in the world when steps open, in order. */
+/** An action to perform in the world when steps open. Effects run in order. */
 export type Effect =
-  /** This moment gets a name. */
+  /** Sets a mark at the current time. */
   | { readonly type: "mark"; readonly id: string }
-  /** The director hears of a guess. */
+  /** Sends a guess to the scenario runner. */
   | { readonly type: "answer"; readonly id: string; readonly guess: string }
-  /** What these give now belongs to the step: it is handed back with {@link told}. */
+  /** Evaluates the step's expressions now. The results are stored with {@link withValues}. */
   | { readonly type: "ask"; readonly step: number; readonly expressions: readonly Expression[] }
 
 export type Walked = readonly [walk: Walk, effects: readonly Effect[]]
 
 const notBegun: Walk = { open: 0, past: {}, guesses: {}, values: {} }
 
-/** The first steps, up to one that waits. */
+/** Opens the first steps, up to one that waits for the learner. */
 export const begin = (lesson: Lesson): Walked => goOn(lesson, notBegun)
 
 /** Continues saved progress: evaluates what the open steps still lack, and opens more if no step is waiting. */
@@ -39,21 +39,21 @@ export function resume(lesson: Lesson, walk: Walk): Walked {
   return [next, [...missing, ...effects]]
 }
 
-/** Whether a step waits for its reader: what comes after it opens when it is past. */
+/** Whether a step waits for the learner. Later steps open only when it is finished. */
 export const waits = ({ type }: Step): boolean => type === "predict" || type === "run" || type === "check"
 
-/** The step that waits; undefined where the lesson is at its end. */
+/** The index of the waiting step; undefined at the end of the lesson. */
 export function waiting({ steps }: Lesson, { open, past }: Walk): number | undefined {
   const last = open - 1
   const step = steps[last]
   return step && waits(step) && past[last] === undefined ? last : undefined
 }
 
-/** Whether all of it is open, and nothing waits any more. */
+/** Whether all steps are open and none is waiting. */
 export const isAtEnd = (lesson: Lesson, walk: Walk): boolean =>
   walk.open === lesson.steps.length && waiting(lesson, walk) === undefined
 
-/** The reader guesses. It may be guessed again while that step waits, or right after. */
+/** Records the learner's guess. It may be changed while the step waits, or right after. */
 export function guess(lesson: Lesson, walk: Walk, step: number, answer: string): Walked {
   const prediction = lesson.steps[step]
   if (prediction?.type !== "predict") return [walk, []]
@@ -66,13 +66,13 @@ export function guess(lesson: Lesson, walk: Walk, step: number, answer: string):
   return [next, [{ type: "answer", id: prediction.id, guess: answer }, ...effects]]
 }
 
-/** A step is past: what comes after it opens. */
+/** Finishes the waiting step and opens the steps after it. */
 export function leave(lesson: Lesson, walk: Walk, step: number, how: "done" | "skipped"): Walked {
   if (waiting(lesson, walk) !== step) return [walk, []]
   return goOn(lesson, { ...walk, past: { ...walk.past, [step]: how } })
 }
 
-/** What expressions of a step gave when it opened. */
+/** Stores the values that a step's expressions had when it opened. */
 export const told = (walk: Walk, step: number, values: Readonly<Record<Expression, string>>): Walk => ({
   ...walk,
   values: { ...walk.values, [step]: { ...walk.values[step], ...values } },
@@ -91,17 +91,17 @@ function goOn(lesson: Lesson, walk: Walk): Walked {
   return [{ ...walk, open }, effects]
 }
 
-/** Whether a step has nothing to say to this reader: it explains a goal that was left out. */
+/** Whether a step is hidden because it explains a goal that the learner skipped. */
 export const isVoid = ({ steps }: Lesson, { past }: Walk, step: Step): boolean =>
   step.type === "explain" &&
   steps.some((each, i) => each.type === "check" && each.goal === step.for && past[i] === "skipped")
 
 export type Verdict = "right" | "near" | "wrong"
 
-/** So far off a number may be, as a part of the true one. */
+/** The tolerances for a numeric guess, as fractions of the correct value. */
 const off = { right: 0.15, near: 0.5 } as const
 
-/** What became of a prediction; undefined while it is not explained yet, or where nothing was guessed. */
+/** The result of a prediction; undefined until it is explained, or if there was no guess. */
 export function verdictIn(
   { steps }: Lesson,
   { guesses, values, open }: Walk,
@@ -119,7 +119,7 @@ export function verdictIn(
     : { prediction, guess: answer, truth, verdict: verdictOf(prediction, answer, truth) }
 }
 
-/** What a guess is worth. */
+/** Grades a guess. */
 export function verdictOf({ choices }: Pick<Prediction, "choices">, answer: string, truth: string): Verdict {
   if (choices.length > 0) return answer === truth ? "right" : "wrong"
   const [given, right] = [Number(answer), Number(truth)]

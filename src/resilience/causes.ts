@@ -26,7 +26,7 @@ export function causeOf(
 
 const isTerminating = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined
 
-/** A cause in words, and what to change in the workload behind the Service. */
+/** A cause's description, and the suggested change to the workload behind the Service. */
 export function explain(cause: Cause, disruption: DisruptionName, target: Target): Pick<Loss, "cause" | "advice"> {
   const containers = target.workload?.spec.template.spec.containers ?? []
   switch (cause) {

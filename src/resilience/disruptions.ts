@@ -10,7 +10,7 @@ export interface Disruption {
   readonly title: string
   /** How long traffic is measured from its start. */
   readonly duration: Micros
-  /** What is done to the cluster: a command on the laptop, or machines that lose power. */
+  /** The disruption's action: a command on the laptop, or machines that lose power. */
   plan(stage: Stage): { readonly command?: string; readonly crashes?: readonly string[] }
 }
 

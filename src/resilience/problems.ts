@@ -1,4 +1,4 @@
-// What is wrong at the end of a trial, apart from failed requests.
+// The problems at the end of a trial, apart from failed requests.
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import { controllerOf, type ApiObject } from "../api/meta.ts"
 import { outOfServiceTaint } from "../api/rules/csi.ts"

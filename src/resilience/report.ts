@@ -8,7 +8,7 @@ export interface Report {
   /** The Services that received traffic, as "name" or "name.namespace". */
   readonly services: readonly string[]
   readonly disruptions: readonly DisruptionResult[]
-  /** What was left out, and what the simulation cannot know. */
+  /** Notes on what was not tested and on the limits of the simulation. */
   readonly limits: readonly string[]
 }
 

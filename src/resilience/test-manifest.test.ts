@@ -28,7 +28,7 @@ function results(only: string[], ...documents: string[]): readonly DisruptionRes
   return report.value.disruptions
 }
 
-it("finds why a single replica is lost with its node, and leads to the first failure", () => {
+it("explains why a single replica is lost with its node, and links to the first failure", () => {
   const [loss] = results(["node-loss"], deployment(1), service)
   expect(loss?.availability).toBeLessThan(35)
   expect(loss?.losses.map(({ advice }) => advice)).toEqual([
@@ -65,7 +65,7 @@ it("reports a budget that blocks the drain", () => {
 const claim = "{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"
 const mount = "volumeMounts: [{name: data, mountPath: /data}]"
 
-it("says that a StatefulSet's Pod and disk stay on a lost node", () => {
+it("reports that a StatefulSet's Pod and disk stay on a lost node", () => {
   const set = `${deployment(1, mount).replace("Deployment", "StatefulSet")}\n  volumeClaimTemplates: [${claim}]`
   const [loss] = results(["node-loss"], set, service)
   expect(loss?.availability).toBe(0)

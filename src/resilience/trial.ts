@@ -16,7 +16,7 @@ export interface Trial {
   readonly problems: readonly string[]
 }
 
-/** As long as the pause between two requests, so that nearly every failure is looked at by itself. */
+/** Equal to the interval between two requests, so that nearly every failure is examined separately. */
 const samplePeriod = millis(100)
 
 /** The page's traffic figures count whole seconds, so a failure shows only once its second is over. */

@@ -9,10 +9,13 @@ import type { DirectorState } from "./performance.ts"
 import { sampleKey, sceneOf } from "./performance.ts"
 import { readPlay } from "./script/play.ts"
 
-/** What an expression gives, and as a sentence would have it; or why it gives nothing. */
+/** An expression's value and its display text, or the error. */
 export type Asked = { readonly value: Json; readonly text: string } | { readonly error: string }
 
-/** Asks something of the world as it stands, with the names of the play that goes on: no part of history. */
+/**
+ * Evaluates an expression against the current state, with the variables of the running scenario. It does not affect
+ * history.
+ */
 export function ask(text: string, state: DirectorState | undefined, sight: Sight): Asked {
   const performance = state?.performance
   const read = performance && readPlay(performance.script)
@@ -29,7 +32,7 @@ export function ask(text: string, state: DirectorState | undefined, sight: Sight
   return "value" in result ? { value: result.value, text: expression.text(result.value) } : result
 }
 
-/** Nothing is played: there is the cluster alone. */
+/** The evaluation context when no scenario is running: only the cluster. */
 const bareScene = (sight: Sight, sample: Scene["sample"]): Scene => ({
   sample,
   sight,

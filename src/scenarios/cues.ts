@@ -5,7 +5,7 @@ import type { Act } from "./script/acts.ts"
 import type { Cue } from "./script/play.ts"
 import { begin, came, recover } from "./trouble.ts"
 
-/** Those whose moment has come. */
+/** The timeline steps that are due now. */
 export function dueCues(at: Hand): readonly Cue[] {
   const { performance, play, context } = at
   return play.cues.filter((cue) => {
@@ -24,7 +24,7 @@ function isRepeatDue({ performance, context }: Hand, { name, repeat }: Cue): boo
   )
 }
 
-/** Does what a cue says. */
+/** Executes a timeline step. */
 export function fire(at: Hand, { name, repeat, act: wanted }: Cue): void {
   const { performance, context } = at
   const line =
@@ -75,6 +75,6 @@ function runCommand(at: Hand, step: string, run: string, line: string, command: 
   if (!host || (role !== "worker" && role !== "control-plane" && role !== "etcd"))
     return reportProblem(at, step, `there is no node ${node}`)
   enter(at, run, line, { ...command, host })
-  // A machine that is off drops the command without a word; the ping's timeout reports that.
+  // A machine that is off silently drops the command. The ping's timeout reports that.
   callAgent(at.context, node, lineName(at.performance, run), { type: "ping" })
 }

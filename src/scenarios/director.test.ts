@@ -17,31 +17,25 @@ const play = (timeline: readonly JsonObject[], ...goals: readonly JsonObject[]):
 const ready = "get('Deployment', 'web').status.readyReplicas"
 const crash = { kind: "NodeCrash", target: { names: ["node-2"] } }
 
-describe("what must always be so", () => {
+describe("an Always goal", () => {
   test.each([
+    ["reads a count that the API omits as 0", "scale deployment/web --replicas=0", `${ready} >= 1`, "failed", "0 >= 1"],
     [
-      "sees a count that the API leaves out at 0",
-      "scale deployment/web --replicas=0",
-      `${ready} >= 1`,
-      "failed",
-      "0 >= 1",
-    ],
-    [
-      "is broken when its object goes",
+      "fails when its object is deleted",
       "delete deployment/web",
       `${ready} >= 1`,
       "failed",
       "there is no Deployment web",
     ],
     [
-      "has shown nothing where it never had a value",
+      "fails if it never had a value",
       "get pods",
       "traffic('userz').failed == 0",
       "failed",
       "no traffic named userz has started",
     ],
     [
-      "waits for what it speaks of",
+      "waits for its object to exist",
       "create deployment late --image=nginx",
       "get('Deployment', 'late').spec.replicas == 1",
       "passed",
@@ -56,25 +50,28 @@ describe("what must always be so", () => {
   test.each([
     ["5s", "passed"],
     ["1h", "failed"],
-  ])("is not broken while no etcd runs, but must be seen again: after a crash of %s it has %s", (duration, status) => {
+  ])("tolerates an etcd outage but needs a value at its end: after a crash of %s it has %s", (duration, status) => {
     const timeline = [{ at: "2s", fault: { ...crash, target: { names: ["control-plane"] }, duration } }]
     expect(play(timeline, { mode: "Always", within: "30s", expect: `${ready} >= 1` }).status).toBe(status)
   })
 })
 
-describe("a play", () => {
+describe("a scenario run", () => {
   const after = (time: string): JsonObject => ({ expect: `elapsed > duration('${time}')` })
 
-  test.each(["4s", "6s"])("goes on until a fault has shown, though all else is decided after %s", (time) => {
-    expect(
-      play([{ at: "5s", fault: crash }], { mode: "Never", expect: "node('node-2').ready == 'Unknown'" }, after(time)),
-    ).toMatchObject({ status: "failed", why: "goal-0" })
-  })
+  test.each(["4s", "6s"])(
+    "continues until a fault has taken effect, even if all other goals are decided after %s",
+    (time) => {
+      expect(
+        play([{ at: "5s", fault: crash }], { mode: "Never", expect: "node('node-2').ready == 'Unknown'" }, after(time)),
+      ).toMatchObject({ status: "failed", why: "goal-0" })
+    },
+  )
 
   test.each([
     ["90s", "passed"],
     ["2h", "failed"],
-  ])("waits for the end of a short fault alone: after one of %s it has %s", (duration, status) => {
+  ])("waits for the end of a fault only if it is short: after one of %s it has %s", (duration, status) => {
     expect(
       play(
         [{ at: "5s", fault: { ...crash, duration } }],
@@ -86,7 +83,7 @@ describe("a play", () => {
 })
 
 describe("a fault", () => {
-  test("of some Pods goes over to as many of those that take their place", () => {
+  test("on some Pods moves to the same number of their replacements", () => {
     const timeline = [
       { at: "2s", fault: { kind: "ReadinessFail", target: { selector: "app=web", count: 2 } } },
       { at: "5s", do: { kubectl: "delete pods --all" } },
@@ -96,7 +93,7 @@ describe("a fault", () => {
     ).toBe("passed")
   })
 
-  test("does not end another one that holds the same machine down", () => {
+  test("does not, by ending, undo another fault that keeps the same machine down", () => {
     const timeline = [
       { at: "1s", fault: { ...crash, duration: "80s" } },
       { at: "5s", fault: { kind: "ZoneOutage", target: { zones: ["zone-b"] }, duration: "5s" } },
@@ -113,7 +110,7 @@ describe("a fault", () => {
   test.each([
     { ...crash, target: { names: ["node-2", "nod-3"] } },
     { ...crash, kind: "Partition", with: { to: ["nod-3"] } },
-  ])("$kind that names a machine that there is not breaks the play", (fault) => {
+  ])("$kind with an unknown machine marks the run as broken", (fault) => {
     expect(play([{ at: "1s", fault }], { expect: "false", within: "5s" })).toMatchObject({
       status: "broken",
       why: "cue-0: there is no machine nod-3",

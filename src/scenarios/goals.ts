@@ -1,21 +1,21 @@
 import { plus, type Micros } from "../base/time.ts"
 import type { Goal } from "./script/goal.ts"
 
-/** How a goal stands. Frozen. */
+/** The state of a goal. Frozen. */
 export interface GoalState {
   readonly state: "waiting" | "open" | "passed" | "failed"
-  /** When the time began that it is given; it waits for that. */
+  /** When the goal opened and its time limit began. Until then it is "waiting". */
   readonly openedAt: Micros | undefined
-  /** Since when its expectation has held without a break. */
+  /** The time since which its condition has held continuously. */
   readonly holdsSince: Micros | undefined
-  /** Whether it has ever not held since it was opened: who mends something must have had something to mend. */
+  /** Whether the condition has ever been false since the goal opened. A repair only counts if something was broken. */
   readonly broken: boolean
-  /** Whether the expectation of an `Always` or `Never` has had a value yet. */
+  /** Whether the condition of an `Always` or `Never` goal has had a value yet. */
   readonly judged: boolean
   readonly decidedAt: Micros | undefined
-  /** Why not yet, in the author's words. */
+  /** The author's feedback on why the goal is not met yet. */
   readonly why: string
-  /** What its expectation compared when it was decided: "0.54 > 0.6". */
+  /** The values that the condition compared when the goal was decided: "0.54 > 0.6". */
   readonly evidence: string
 }
 
@@ -30,7 +30,7 @@ export const untouched: GoalState = Object.freeze({
   evidence: "",
 })
 
-/** Whether its expectation holds; undefined where it has no value, and "blind" where that is because no member of etcd runs. */
+/** Whether a goal's condition holds. Undefined if it has no value, and "blind" if that is because etcd is down. */
 export type Holds = boolean | undefined | "blind"
 
 export const isDecided = ({ state }: GoalState): boolean => state === "passed" || state === "failed"
@@ -40,8 +40,9 @@ export const opened = (goal: GoalState, now: Micros): GoalState =>
   goal.state === "waiting" ? { ...goal, state: "open", openedAt: now } : goal
 
 /**
- * A goal one look later. `Eventually` passes when its expectation has held for `stable`; but what held from the beginning was no achievement, and
- * is only known to be one at the end of its time. `Always` and `Never` fail at the first breach, and pass when their time, or the play, is over.
+ * A goal's state after one more evaluation. `Eventually` passes once its condition has held for `stable`; if it has
+ * held from the start, it passes only at its deadline, if it has one. `Always` and `Never` fail at the first violation,
+ * and pass at their deadline or at the end of the run.
  */
 export function look(goal: Goal, before: GoalState, holds: Holds, now: Micros): GoalState {
   const state = opened(before, now)
@@ -53,7 +54,7 @@ export function look(goal: Goal, before: GoalState, holds: Holds, now: Micros): 
   const broken = state.broken || holds !== true
   const next: GoalState =
     state.holdsSince === holdsSince && state.broken === broken ? state : { ...state, holdsSince, broken }
-  // Who was in time may prove it after it.
+  // If the condition began to hold before the deadline, the `stable` period may extend past it.
   const inTime =
     holdsSince !== undefined && (goal.within === undefined || holdsSince <= plus(state.openedAt, goal.within))
   const isStable = holdsSince !== undefined && now >= plus(holdsSince, goal.stable)
@@ -61,14 +62,17 @@ export function look(goal: Goal, before: GoalState, holds: Holds, now: Micros): 
   return isOver && !inTime ? decided(next, "failed", now) : next
 }
 
-/** An `Always` or `Never` may wait for what it speaks of to be there. But to lose its value is a breach, and one that has none at its end has shown nothing. */
+/**
+ * Evaluates an `Always` or `Never` goal. It may wait for its objects to exist, but it fails if it loses its value or
+ * has none at its deadline.
+ */
 function guard({ mode }: Goal, before: GoalState, holds: Holds, isOver: boolean, now: Micros): GoalState {
   if (holds === (mode === "Never") || (holds === undefined && before.judged)) return decided(before, "failed", now)
   const state = typeof holds === "boolean" && !before.judged ? { ...before, judged: true } : before
   return isOver ? decided(state, typeof holds === "boolean" ? "passed" : "failed", now) : state
 }
 
-/** The play is over: what could still have come does not come any more. An `Always` or `Never` whose time has not begun was not broken. */
+/** Decides an undecided goal at the end of the run. An `Always` or `Never` goal that never opened passes. */
 export function last({ mode }: Goal, state: GoalState, holds: Holds, now: Micros): GoalState {
   const isPassed =
     mode === "AtEnd"

@@ -9,7 +9,7 @@ import { readPlay, type Play } from "./script/play.ts"
 const script = { title: "Two nodes", goals: [{ name: "two", expect: "nodes().size() == 2" }] }
 const { play } = readPlay(script) as { readonly play: Play }
 
-/** What a member of the store shows that has come so far: every revision is a node. */
+/** A reader for an etcd member at this revision. Each revision adds one Node. */
 const storeAt = (revision: number): StoreSight => ({
   revision,
   term: 1,
@@ -26,7 +26,7 @@ const storeAt = (revision: number): StoreSight => ({
   object: () => undefined,
 })
 
-test("a condition is asked again where the member that had come farthest is gone", () => {
+test("re-evaluates a condition when the etcd member with the highest revision is gone", () => {
   const context = { scratch: new Map() } as unknown as Context
   const performance = {
     memory: 1,

@@ -14,7 +14,7 @@ import type { Play } from "./script/play.ts"
 import type { Condition, Words } from "./script/reader.ts"
 import { noteMatch, noteResult } from "./warnings.ts"
 
-/** All that the director works with at one instant. */
+/** Everything that the scenario runner needs to handle one event. */
 export interface Hand {
   readonly context: Context
   readonly performance: Performance
@@ -31,7 +31,7 @@ export const handOf = (context: Context, performance: Performance, play: Play, s
   scene: sceneOf(performance, sight, (machine, task) => sample(context, performance, machine, task)),
 })
 
-/** What is done from within a world comes a millisecond later: see `Context.send`. */
+/** An input that is sent from inside a world arrives one millisecond later: see `Context.send`. */
 const deedMicros = 1_000 as Micros
 
 export function act({ context }: Pick<Hand, "context">, { to, body }: Deed): void {
@@ -44,7 +44,7 @@ interface LineOptions {
   readonly host?: HostId
 }
 
-/** Enters a line at the laptop's terminal, or in the root shell of `host`; the director is told when it has ended. */
+/** Runs a command in the laptop's terminal, or in the root shell of `host`. The runner is notified when it ends. */
 export function enter(
   at: Pick<Hand, "context" | "performance">,
   name: string,
@@ -67,7 +67,7 @@ export function toTraffic(at: Hand, body: TrafficInput): void {
   if (to !== undefined) act(at, { to, body: body as Body })
 }
 
-/** The play is over. */
+/** Ends the run with this outcome. */
 export function close({ performance, context }: Hand, how: "passed" | "failed" | "broken", why: string): void {
   performance.act = how
   performance.why = why
@@ -82,26 +82,26 @@ export function reportProblem({ performance }: Hand, step: string, problem: stri
   if (state) performance.cues.set(step, Object.freeze({ ...state, problem }))
 }
 
-/** What a condition gave, and what it had seen then. */
+/** A condition's cached result, and the inputs that it was computed from. */
 interface Answer {
-  /** The store was looked through for news up to here. */
+  /** The etcd revision up to which changes have been checked. */
   revision: number
   readonly traffic: object
   readonly memory: number
-  /** Where it looked in the store. */
+  /** The etcd key prefixes that the condition read. */
   readonly places: readonly string[]
   readonly isTimed: boolean
   readonly holds: boolean | undefined
   readonly error: string | undefined
 }
 
-/** What goes with time alone. */
+/** The variables and functions whose value can change with time alone. */
 const timed: readonly string[] = ["elapsed", "since", "lease", "events", ...Object.keys(sampledFunctions)]
 
 /** Whether a condition holds; undefined where it has no value. */
 export const holds = (at: Hand, condition: Condition): boolean | undefined => evaluate(at, condition).holds
 
-/** Whether an answer is missing only because a file, log or probe is being read for the first time. */
+/** Whether a result is missing only because a file, log or probe is being read for the first time. */
 export const isPending = ({ error }: Pick<Answer, "error">): boolean => error === samplePending
 
 /** The value or error of a condition. It is evaluated again only when what it reads may have changed. */
@@ -134,7 +134,7 @@ export function evaluate(
   return answer
 }
 
-/** The same store, and a list of where somebody looks in it. */
+/** Wraps an etcd reader to record the key prefixes that are read. */
 const noting = (store: StoreSight, places: string[]): StoreSight => ({
   ...store,
   objects: (kind, namespace) => {
@@ -152,7 +152,8 @@ function isNews({ uses }: Condition, before: Answer, { memory, traffic }: Perfor
   if (before.traffic !== traffic && uses.has("traffic")) return true
   const revision = store?.revision ?? 0
   if (before.revision === revision) return false
-  // Nobody could look while no member ran; and where the farthest one is gone, the others may not have come as far.
+  // Nothing could be read while etcd was down. And if the latest member is gone, the others may be at an earlier
+  // revision.
   if (
     !store ||
     before.revision === 0 ||
@@ -165,11 +166,11 @@ function isNews({ uses }: Condition, before: Answer, { memory, traffic }: Perfor
   return false
 }
 
-/** What a condition compares now, "0.54 > 0.6"; or why it has no value. */
+/** The values that a condition currently compares, such as "0.54 > 0.6", or its error. */
 export function evidenceOf({ scene, play }: Hand, condition: Condition): string {
   const result = condition.run(scene, valueIn(scene), play.fuel)
   return "error" in result ? result.error : condition.evidence(scene, valueIn(scene), play.fuel)
 }
 
-/** Words as they are now. */
+/** Renders a template with the current values. */
 export const textOf = ({ scene, play }: Hand, words: Words): string => words.text(scene, valueIn(scene), play.fuel)

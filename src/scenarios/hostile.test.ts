@@ -3,12 +3,12 @@ import { millis } from "../base/time.ts"
 import { boot } from "../cluster/stage.ts"
 import { defaultTopology } from "../cluster/topology.ts"
 
-/** Looks at the nodes so often that nobody would see the end of it. */
+/** A condition with ten nested loops over the nodes, far too expensive to finish. */
 const endless = "abcdefghij"
   .split("")
   .reduceRight((inner, name) => `nodes().all(${name}, ${inner})`, "elapsed >= duration('0s')")
 
-it("a script full of endless conditions stands in nobody's way: what it asks stays without an answer, and the cluster goes on", () => {
+it("conditions that are too expensive have no value and do not block the cluster", () => {
   const stage = boot(defaultTopology)
   const goals = Array.from({ length: 50 }, (_, i) => ({
     name: `goal-${i}`,

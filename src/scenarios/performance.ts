@@ -9,73 +9,73 @@ import type { Scene, TrafficSight } from "./conditions/scene.ts"
 import type { Counted, Sight } from "./conditions/sight.ts"
 import type { GoalState } from "./goals.ts"
 
-/** What a flow of users has done since it began. Frozen. */
+/** The request counts of a traffic flow since it began. Frozen. */
 interface FlowCount {
   readonly sent: number
   readonly answered: number
   readonly failed: number
-  /** Answers by latency slot. */
+  /** Response counts by latency bucket. */
   readonly latency: Readonly<Record<string, number>>
 }
 
-/** The director's memory. */
+/** The state of the scenario runner. */
 export interface DirectorState {
   performance: Performance | undefined
-  /** Plays so far. */
+  /** The number of runs started so far. */
   plays: number
 }
 
 export const noPlay = (): DirectorState => ({ performance: undefined, plays: 0 })
 
-/** A play as it is being played: a plain record of the director's memory. */
+/** The state of one scenario run, as plain data. */
 export interface Performance {
-  /** As it was given, with what an instructor has added by hand since. Frozen. */
+  /** The original script, plus the faults that an instructor has added by hand. Frozen. */
   script: JsonObject
-  /** Whether what it does is told at its end only, whatever the script says. */
+  /** Whether steps that affect the cluster are revealed only at the end, whatever the script says. */
   readonly hides: boolean
-  /** It tells its lines and flows from those of plays before it. */
+  /** Distinguishes this run's commands and flows from those of earlier runs. */
   readonly number: number
   /**
-   * Before its clock begins the stage is set: manifests are applied one by one, what they ask for starts, and traffic flows. `broken`: the
-   * script can't be played, and `why` says why.
+   * The setup phases precede the clock's start: manifests are applied one by one, their workloads start, and traffic
+   * begins. "broken" means that the script cannot run, and `why` has the reason.
    */
   act: "manifests" | "workloads" | "services" | "traffic" | "playing" | "passed" | "failed" | "ended" | "broken"
   why: string
   readonly begunAt: Micros
-  /** Since when the stage has been in this act, before the clock. */
+  /** When the current setup phase began. */
   since: Micros
-  /** When its clock began. */
+  /** When the scenario's clock started. */
   startedAt: Micros | undefined
   endedAt: Micros | undefined
   /** When the learner finished the tasks early. */
   submittedAt?: Micros
-  /** Manifests that were applied. */
+  /** The number of manifests applied so far. */
   applied: number
   params: Readonly<Record<string, Json>>
-  /** It rises whenever something below changes that conditions see. */
+  /** Incremented whenever a field below that conditions can read changes. */
   memory: number
   readonly marks: Table<string, Micros>
   readonly answers: Table<string, string>
-  /** Those that have come, and goals that were looked at. */
+  /** The steps that have run, and the goals that have been evaluated. */
   readonly cues: Table<string, CueState>
   readonly goals: Table<string, GoalState>
-  /** Steps with `every` that have run. `cues` holds their latest run. */
+  /** Steps with `every` that have run. `steps` holds their latest run. */
   readonly repeats: Table<string, { readonly firstAt: Micros; readonly runs: number }>
   /** The files, logs and probes that expressions are reading, by {@link sampleKey}. */
   readonly samples: Table<string, Sample>
   /** Likely mistakes of the author, by subject; null once the run has disproved one. See warnings.ts. */
   readonly suspicions: Table<string, Problem | null>
-  /** What was said to the audience, and what it should look at. Frozen. */
+  /** The messages for the learner, and the diagram elements to highlight. Frozen. */
   said: readonly Said[]
   focus: readonly string[]
   /** True from the start of the clock until `openWhen` holds. */
   isOpening?: boolean
-  /** When time was to stop last. */
+  /** When a step last requested a pause. */
   pausedAt: Micros | undefined
-  /** So many hints were taken. */
+  /** The indices of the hints that were opened. */
   hints: readonly number[]
   revealed: boolean
-  /** What users had counted at the last look, and at the last mark. */
+  /** The traffic counts at the latest evaluation, and at the latest mark. */
   traffic: Readonly<Record<string, FlowCount>>
   before: Readonly<Record<string, FlowCount>>
 }
@@ -86,7 +86,7 @@ interface Sample {
   readonly repliedAt: Micros | undefined
 }
 
-/** Expressions that ask the same machine for the same thing share one sample. */
+/** Expressions that request the same task on the same machine share one sample. */
 export const sampleKey = (machine: string, task: AgentTask): string => JSON.stringify([machine, task])
 
 export interface Said {
@@ -94,32 +94,35 @@ export interface Said {
   readonly text: string
 }
 
-/** What became of a cue. Frozen. */
+/** The state of a timeline step that has run. Frozen. */
 export interface CueState {
   readonly at: Micros
-  /** The machines that its fault hit, by number and by name, and what else it named: images, or some of many Pods. */
+  /** The machines that its fault targets, by ID and by name, and its other targets: images, or a subset of Pods. */
   readonly hosts: readonly HostId[]
   readonly machines: readonly string[]
   readonly names: readonly string[]
-  /** What its fault has acted on: the latest container processes, the deleted Pods, or both ends of a network rule. */
+  /**
+   * The things that its fault has acted on: the latest container processes, the deleted Pods, or both ends of a network
+   * rule.
+   */
   readonly struck: readonly string[]
   readonly recoversAt: Micros | undefined
   readonly recoveredAt: Micros | undefined
   /** Whether the user ended its fault. */
   readonly endedByUser?: boolean
-  /** The line that it entered; "" where it was something else. */
+  /** The command that the step ran; "" for other actions. */
   readonly line: string
-  /** What a line of it complained of. */
+  /** The error of the step's command or fault. */
   readonly problem: string
 }
 
-/** When a mark was set, or a cue came. */
+/** The time at which a mark was set or a step first ran. */
 export const momentOf =
   ({ marks, repeats, cues }: Performance) =>
   (name: string): Micros | undefined =>
     marks.get(name) ?? repeats.get(name)?.firstAt ?? cues.get(name)?.at
 
-/** What conditions see. */
+/** Builds the context in which conditions are evaluated. */
 export function sceneOf(performance: Performance, sight: Sight, sample: Scene["sample"]): Scene {
   const { startedAt, begunAt, answers, params, traffic, before } = performance
   const flow = (id: string): TrafficSight | undefined =>
@@ -135,7 +138,7 @@ export function sceneOf(performance: Performance, sight: Sight, sample: Scene["s
   }
 }
 
-/** What users have counted by now: the same record as before where nothing has happened since. */
+/** The current traffic counts. Returns `before` itself if nothing has changed. */
 export function countsNow(before: Performance["traffic"], flows: Sight["traffic"] = {}): Performance["traffic"] {
   let counts = before
   for (const id of Object.keys(flows)) {

@@ -12,7 +12,7 @@ import type { CueState } from "./performance.ts"
 import type { FaultAct } from "./script/acts.ts"
 import { podsOf, withHeirs } from "./targets.ts"
 
-/** How many struck processes a fault remembers. */
+/** The maximum number of affected processes that a fault remembers. */
 const struckMax = 500
 
 export const nameOf = (pod: JsonObject): string => textAt(pod, "metadata", "name")
@@ -21,7 +21,10 @@ export const nameOf = (pod: JsonObject): string => textAt(pod, "metadata", "name
 export const hostOf = ({ context }: Hand, pod: JsonObject): HostId | undefined =>
   hostNamed(context, textAt(pod, "spec", "nodeName"))
 
-/** Applies a fault to the Pods that it targets now. It skips what it has already done, so it can be called on every turn. */
+/**
+ * Applies a fault to the Pods that it targets now. It skips what it has already done, so it can be called on every
+ * tick.
+ */
 export function strike(at: Hand, step: string, wanted: FaultAct, fault: PodFault): void {
   const state = at.performance.cues.get(step)
   if (!state || !at.sight.store) return
@@ -51,7 +54,7 @@ export function strike(at: Hand, step: string, wanted: FaultAct, fault: PodFault
   }
 }
 
-/** What undoes {@link strike}. */
+/** The inputs that undo {@link injectIntoPods}. */
 export function release(
   at: Hand,
   step: string,

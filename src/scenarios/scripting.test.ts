@@ -114,7 +114,7 @@ describe("warnings", () => {
     expect(run([], goal).warnings).toEqual([{ path, message: expect.stringContaining(message) }])
   })
 
-  test("spare objects that appear later", () => {
+  test("are not given for objects that appear later", () => {
     const goal = { expect: "pods('run=late').size() == 1 && get('Pod', 'late').spec.nodeName != ''" }
     expect(run([{ at: "1s", do: { kubectl: "run late --image=nginx" } }], goal).warnings).toEqual([])
   })

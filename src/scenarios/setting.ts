@@ -6,13 +6,16 @@ import { listAt, numberAt, textAt } from "../base/json-path.ts"
 import type { JsonObject } from "../base/json.ts"
 import type { Kind } from "../api/kind.ts"
 
-/** The cluster's own workloads are set up by whoever made the cluster. */
+/** Workloads in these namespaces belong to the cluster itself, and are not waited for. */
 const systemNamespaces: readonly string[] = ["kube-system", "kube-public", "kube-node-lease"]
 
 const named = (name: string): readonly Kind[] => [builtinRegistry.byName(name)].filter((kind) => kind !== undefined)
 const deployments = named("deployments.apps")
 
-/** Whether all that was asked for runs: each Deployment is available as it was asked for last, and every Pod is ready or has done its work. */
+/**
+ * Whether the applied workloads are up: every Deployment is fully rolled out and available, and every Pod is ready or
+ * has succeeded.
+ */
 export function isSet(store: StoreSight): boolean {
   const own = (kind: Kind): readonly JsonObject[] =>
     store

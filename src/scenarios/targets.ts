@@ -11,7 +11,7 @@ import type { Fault, Machine, MachineFault, PodFault } from "./faults/fault.ts"
 import { textOf, type Hand } from "./hand.ts"
 import type { Target } from "./script/acts.ts"
 
-/** The machines that a target means, of those that are there: all that it names, or as many of them as it says. */
+/** The existing machines that match a target, limited to its `count` or `percent`. */
 export function machinesOf(
   at: Hand,
   cue: string,
@@ -23,7 +23,7 @@ export function machinesOf(
     selector === undefined
       ? undefined
       : selected(at, kinds.nodes, undefined, selector).map(({ metadata }) => metadata.name)
-  // Nobody means the control plane who does not say so.
+  // A selector, count or percent does not include the control plane, which must be targeted explicitly.
   const isVague = selector !== undefined || count !== undefined || percent !== undefined
   const meant = !isVague || unit === "etcd" ? roles : roles.slice(0, 1)
   const all = at.context.machines.flatMap(({ spec, removed }, i): Machine[] => {
@@ -39,7 +39,7 @@ export function machinesOf(
   return some(at, cue, all, count, percent)
 }
 
-/** The Pods that a target means now, however many of them it wants. */
+/** All Pods that currently match a target, ignoring its `count` and `percent`. */
 export function podsOf(at: Hand, { part }: Pick<PodFault, "part">, target: Target): readonly JsonObject[] {
   const names = target.names?.map((words) => textOf(at, words))
   const zones =
@@ -58,7 +58,10 @@ export function podsOf(at: Hand, { part }: Pick<PodFault, "part">, target: Targe
     })
 }
 
-/** The names of chosen Pods; in the place of each that is gone or going one that was made `since` (microseconds from 1970), where there is one. */
+/**
+ * Replaces each chosen Pod that is deleted or terminating with one created after `since` (microseconds since 1970), if
+ * there is one.
+ */
 export function withHeirs(chosen: readonly string[], pods: readonly JsonObject[], since: number): readonly string[] {
   const nameOf = (pod: JsonObject): string => textAt(pod, "metadata", "name")
   const staying = pods.filter((pod) => textAt(pod, "metadata", "deletionTimestamp") === "")
@@ -73,7 +76,7 @@ export function withHeirs(chosen: readonly string[], pods: readonly JsonObject[]
   return chosen.map((name) => (names.has(name) ? name : (heirs.shift() ?? name)))
 }
 
-/** The first machine or zone that a fault names and that there never was: "machine nod-3". */
+/** The first machine or zone that a fault names but that never existed, such as "machine nod-3". */
 export function strangerIn(
   at: Hand,
   fault: Fault,
@@ -89,7 +92,7 @@ export function strangerIn(
   return machine === undefined ? zone && `zone ${zone}` : `machine ${machine}`
 }
 
-/** Says that a target matched nothing, and what it was looking for. */
+/** The error message for a target that matched nothing. */
 export function noMatch(at: Hand, fault: Fault, { names, selector, zones, namespace = "default" }: Target): string {
   const parsed = parseLabelSelector(selector ?? "")
   if (!parsed.ok) return `invalid selector: ${parsed.error}`
@@ -107,7 +110,7 @@ export function noMatch(at: Hand, fault: Fault, { names, selector, zones, namesp
   return `the target matches nothing: there is no ${criteria.filter(Boolean).join(" ")}`
 }
 
-/** So many of them, drawn; all where nothing is said. */
+/** Picks `count` or `percent` of the items at random; all of them if neither is given. */
 export function some<T>(
   { context }: Pick<Hand, "context">,
   cue: string,

@@ -3,7 +3,7 @@ import type { Performance } from "./performance.ts"
 import type { Task, TaskList } from "./script/tasks.ts"
 import { deadlineOf } from "./tasks.ts"
 
-/** What the learner sees of a timed scenario. */
+/** The learner's view of a timed scenario. */
 export interface TaskListView {
   readonly tasks: readonly TaskView[]
   readonly deadline: Micros
@@ -23,7 +23,7 @@ export interface TaskReview extends Pick<Task, "explanation" | "solution"> {
   readonly checks: readonly { readonly text: string; readonly points: number; readonly passed: boolean }[]
 }
 
-/** The tasks as they stand. */
+/** The current state of the tasks. */
 export const viewTaskList = (performance: Performance, list: TaskList): TaskListView => ({
   tasks: list.tasks.map((task) => viewTask(performance, task)),
   deadline: deadlineOf(performance, list),

@@ -8,22 +8,25 @@ import type { Goal } from "./script/goal.ts"
 import { readPlay, type Cue, type Play } from "./script/play.ts"
 import { viewTaskList, type TaskListView } from "./task-view.ts"
 
-/** What the audience may know besides what a script tells by itself: nothing, what is told when the play is over, or all. Who goes back in time does not forget it. */
+/**
+ * How much of a scenario's hidden steps the learner may see: none ("down"), those revealed at the end of the run
+ * ("over"), or all ("lifted"). Rewinding does not hide them again.
+ */
 export type Curtain = "down" | "over" | "lifted"
 
-/** What the audience is told of a play: nothing that is hidden from it. */
+/** The learner's view of a scenario run. It leaves out hidden steps. */
 export interface PlayView {
-  /** Plays of this world are counted. */
+  /** The run's sequence number in this world. */
   readonly number: number
-  /** Then its goals mean little without the words around them. */
+  /** Whether the run belongs to a lesson. Its goals then make little sense without the lesson's text. */
   readonly isOfLesson: boolean
   readonly title: string
   readonly description: string
   /** The author's explanation, in Markdown. Absent until the scenario has ended or was revealed. */
   readonly debrief?: string
-  /** `setting`: its clock has not begun yet. `broken`: it can't be played, and `why` says why. */
+  /** "setting": the clock has not started yet. "broken": the script cannot run, and `why` has the reason. */
   readonly status: "setting" | "playing" | "passed" | "failed" | "ended" | "broken"
-  /** The goal that failed first, or what is wrong. */
+  /** The first goal that failed, or the error. */
   readonly why: string
   readonly begunAt: Micros
   readonly startedAt: Micros | undefined
@@ -35,12 +38,15 @@ export interface PlayView {
   /** Only in a timed scenario, whose `goals` are the checks of these tasks. */
   readonly taskList?: TaskListView
   readonly cues: readonly CueView[]
-  /** Whether its script holds anything that is not told now. It says so before that happens, and so does not tell when it does. */
+  /**
+   * Whether the script has steps that are currently hidden. It is true even before they run, so it does not give away
+   * their timing.
+   */
   readonly hides: boolean
   readonly curtain: Curtain
   readonly said: readonly Said[]
   readonly focus: readonly string[]
-  /** When time was to stand still last. */
+  /** When a step last requested a pause. */
   readonly pausedAt: Micros | undefined
   readonly hints: readonly HintView[]
   readonly points: number
@@ -52,37 +58,40 @@ export interface GoalView extends Pick<Goal, "name" | "mode" | "text" | "within"
   readonly openedAt: Micros | undefined
   readonly holdsSince: Micros | undefined
   readonly decidedAt: Micros | undefined
-  /** Why not yet, in the author's words; "" where there are none. */
+  /** The author's feedback on why the goal is not met yet; "" if there is none. */
   readonly why: string
   readonly evidence: string
 }
 
 export interface CueView {
   readonly name: string
-  /** The kind of its fault, or what else it did. */
+  /** The fault's kind, or the type of any other action. */
   readonly act: Exclude<Act["type"], "fault"> | Extract<Act, { readonly type: "fault" }>["kind"]
   readonly at: Micros
   readonly recoversAt: Micros | undefined
   readonly recoveredAt: Micros | undefined
   /** Whether the user ended its fault. */
   readonly endedByUser: boolean
-  /** The machines that its fault hit. */
+  /** The machines that its fault targets. */
   readonly machines: readonly string[]
-  /** The line that it entered; "" where it was something else. */
+  /** The command that the step ran; "" for other actions. */
   readonly line: string
   readonly problem: string
 }
 
 export interface HintView {
-  /** Its place in the script: what is said to take it. */
+  /** The hint's index in the script, which is sent to open it. */
   readonly hint: number
   readonly goal: string | undefined
   readonly cost: number
-  /** Undefined while it is not taken. */
+  /** Undefined until the hint is opened. */
   readonly text: string | undefined
 }
 
-/** What the director lets the audience know at this moment; undefined before the first play. `known`: what it has seen already of that play, at a later one. */
+/**
+ * The learner's current view of the run; undefined before the first one. `known` is what the learner had already seen
+ * of this run before rewinding.
+ */
 export function viewPlay({ performance }: DirectorState, now: Micros, known: Curtain = "down"): PlayView | undefined {
   const read = performance && readPlay(performance.script)
   if (!read) return undefined
@@ -154,7 +163,7 @@ const viewGoal = (
   { state, openedAt, holdsSince, decidedAt, why, evidence }: GoalState,
 ): GoalView => ({ name, mode, text, within, stable, points, state, openedAt, holdsSince, decidedAt, why, evidence })
 
-/** A cue that has come. */
+/** The view of a step; empty if it has not run yet. */
 function viewCue({ cues }: Performance, { name, act }: Cue): readonly CueView[] {
   const state = cues.get(name)
   if (!state) return []
@@ -174,18 +183,18 @@ function viewCue({ cues }: Performance, { name, act }: Cue): readonly CueView[] 
   ]
 }
 
-/** Whether the audience may know of a cue: always, or when the goals are decided, or when somebody has lifted the curtain. */
+/** Whether the learner may see a step: always, once the run has ended, or once everything has been revealed. */
 function isTold({ hides }: Performance, curtain: Curtain, { reveal, act }: Cue): boolean {
   const isOpen = reveal === "Always" && !(hides && touchesCluster(act))
   return curtain === "lifted" || isOpen || (reveal !== "Never" && curtain === "over")
 }
 
-/** Whether a cue would tell what a name stands for. */
+/** Whether a step's target uses the parameter, so that the parameter's value would give the step away. */
 function mentions({ act }: Cue, param: string): boolean {
   return act.type === "fault" && (act.target.names ?? []).some(({ uses }) => uses.has(param))
 }
 
-/** Hints of a goal come one after the other, each in its time. */
+/** A goal's hints are offered in order, each after its own delay. */
 function isOffered(
   { hints, startedAt, goals }: Performance,
   play: Pick<Play, "hints">,

@@ -44,7 +44,7 @@ export const csiAddon = (endpoint: string): readonly JsonObject[] => [
     automountServiceAccountToken: false,
     tolerations: [{ operator: "Exists" }],
   }),
-  // It has no leader election, so there must never be two.
+  // The controller has no leader election, so it must never have two replicas.
   workload("Deployment", "csi-controller", { replicas: 1, strategy: { type: "Recreate" } }, [`--master=${endpoint}`], {
     priorityClassName: "system-cluster-critical",
     serviceAccountName: "csi-controller",

@@ -10,7 +10,7 @@ import { addonRoles } from "./rbac.ts"
 /** The CoreDNS of older minor releases. */
 const corednsTags: Readonly<Record<number, string>> = { 34: "v1.12.1", 35: "v1.13.1" }
 
-/** The image that takes the place of one of the simulated release's add-on images. Other images are unchanged. */
+/** The image that replaces one of the simulated release's add-on images. Other images are unchanged. */
 export function addonImageAt(image: string, release: Release): string {
   const tag =
     image === kubeProxyImage ? formatRelease(release) : image === corednsImage ? corednsTags[release.minor] : undefined

@@ -10,10 +10,10 @@ export const addonsFor = (endpoint: string, clusterCidr: string): readonly JsonO
   ...coredns(),
 ]
 
-/** The images of what runs on every machine: whoever sets the machine up pulls them before it starts. */
+/** The images of the add-ons. They are pulled onto every machine before it starts. */
 export const addonImages: readonly string[] = [kubeProxyImage, kindnetImage, corednsImage]
 
-/** What their processes are called on the machines that run them. */
+/** The process names of the add-ons on their machines. */
 export const addonProcesses: readonly string[] = [
   "cluster-autoscaler",
   "coredns",

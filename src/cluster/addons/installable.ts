@@ -10,7 +10,7 @@ import { kindnetRole } from "./rbac.ts"
 
 const manifest = (objects: readonly JsonObject[]): string => objects.map((object) => toYaml(object)).join("---\n")
 
-/** By path. `endpoint` is the address of the API server. */
+/** The manifests by path. `endpoint` is the address of the API server. */
 export const addonFiles = memoised((endpoint): Readonly<Record<string, string>> => {
   const texts: Readonly<Record<AddonName, string>> = {
     gateway: manifest(gatewayAddon),

@@ -2,7 +2,7 @@ import type { JsonObject } from "../../base/json.ts"
 
 export const kubeProxyImage = "registry.k8s.io/kube-proxy:v1.36.3"
 
-/** kube-proxy as kubeadm 1.36 installs it: its configuration and its way to the API as a ConfigMap, and a process on every machine. */
+/** kube-proxy as kubeadm 1.36 installs it: a ConfigMap with its configuration and kubeconfig, and a DaemonSet. */
 export const kubeProxy = (endpoint: string, clusterCidr: string): readonly JsonObject[] => [
   { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "kube-proxy", namespace: "kube-system" } },
   {

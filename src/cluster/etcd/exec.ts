@@ -29,7 +29,7 @@ const stepsMax = 10_000
 const interruptedCode = 130
 
 export interface Executions {
-  /** The process of each session, by its asker's tag. */
+  /** The process of each session, by its requester's tag. */
   executions?: Table<string, ActorId>
 }
 
@@ -39,7 +39,7 @@ interface ToolConfig {
   readonly asker: Asker
 }
 
-/** Starts or ends a tool for the kubelet; false if it asks for something else. */
+/** Starts or ends a tool for the kubelet. Returns false for any other request. */
 export function forwardExec(state: Executions, context: Context, process: ProcessConfig, ask: ProcessAsk): boolean {
   if (ask.type === "container/exec") {
     const name = baseName(ask.argv[0] ?? "")
@@ -63,9 +63,9 @@ interface ToolState {
   readonly net: Sockets
   readonly flows: Flows
   connection: string
-  /** What the command waits for. */
+  /** The operation that the command is waiting for. */
   awaits: "response" | "items" | "nothing"
-  /** Items of a stream that it has not asked for yet, and whether the stream has ended. */
+  /** Stream items that the command has not read yet, and whether the stream has ended. */
   items: readonly unknown[]
   isOver: boolean
 }

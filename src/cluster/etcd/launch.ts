@@ -1,4 +1,4 @@
-// The two ways in which etcd is started with flags: in a container, or as a systemd service.
+// Starts etcd with flags, either in a container or as a systemd service.
 import { formatMicroTime, type Instant, instantAt } from "../../base/instant.ts"
 import { fail } from "../../config/startup.ts"
 import { commandLine, loadedUnitFiles } from "../../config/systemd.ts"

@@ -15,7 +15,7 @@ import { commandOf, type Launch, onHost, readFile } from "./launch.ts"
 export interface Listener {
   readonly ports: readonly number[]
   readonly securePorts: readonly number[]
-  /** The ports that it does not listen on at 127.0.0.1. */
+  /** The ports on which etcd does not listen at 127.0.0.1. */
   readonly outwardPorts: readonly number[]
   readonly cert: string
   readonly key: string
@@ -30,7 +30,7 @@ export interface EtcdSettings {
   readonly unsimulated: readonly string[]
 }
 
-/** Throws a {@link StartupError} for what etcd would not start with. */
+/** Throws a {@link StartupError} for settings that etcd would refuse to start with. */
 export function readSettings(context: Context, launch: Launch): EtcdSettings {
   const flags = flagsOf(commandOf(context, launch))
   const name = flags.text("name") ?? "default"
@@ -60,7 +60,7 @@ export function readSettings(context: Context, launch: Launch): EtcdSettings {
     ...(quotaBytes > 0 ? { quotaBytes } : {}),
     administered: true,
   }
-  // What kubeadm sets, and etcd's defaults.
+  // The flags that kubeadm sets, and etcd's defaults.
   flags.assume({
     "client-cert-auth": "true",
     "peer-client-cert-auth": "true",

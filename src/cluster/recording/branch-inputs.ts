@@ -1,6 +1,6 @@
 import type { Input, Saved } from "../../sim/recording.ts"
 
-/** All that a branch was given, what it shares with its ancestors included; nothing for one that is not there. */
+/** All inputs of a branch, including those shared with its ancestors. Empty for an unknown branch. */
 export function inputsOf<To>({ branches }: Pick<Saved<To>, "branches">, id: number): readonly Input<To>[] {
   const branch = branches.find((each) => each.id === id)
   if (!branch) return []

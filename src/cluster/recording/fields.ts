@@ -1,14 +1,14 @@
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 
-/** Why a recording is not taken, in words that begin with the field. */
+/** A validation error in a recording. The message begins with the field's path. */
 export class Refused extends Error {}
 
-/** Looks at the fields of one mapping of a foreign value, and refuses by name. */
+/** Reads the fields of one mapping in untrusted input. Throws an error that names the invalid field. */
 export class Reader {
   readonly #path: string
   readonly #value: JsonObject
 
-  /** `known` are all fields that it may have. */
+  /** `known` lists all allowed fields. */
   constructor(path: string, value: unknown, known: readonly string[]) {
     if (!isObject(value)) throw new Refused(`${path}: must be a mapping`)
     this.#path = path
@@ -17,7 +17,7 @@ export class Reader {
     if (unknown !== undefined) throw new Refused(`${this.at(unknown.slice(0, 60))}: unknown field`)
   }
 
-  /** The name of a field in what is said of it. */
+  /** A field's path, for error messages. */
   at(field: string): string {
     return this.#path === "" ? field : `${this.#path}.${field}`
   }

@@ -26,7 +26,10 @@ import { Reader, Refused } from "./fields.ts"
 import { lineMax, momentMax, textsMax } from "./limits.ts"
 import { playFields, readPlayInput } from "./play-inputs.ts"
 
-/** The machines of a world as its inputs add to them, and the texts that it was given: what the next input may be depends on both. */
+/**
+ * Tracks the machines, traffic flows and amount of text that the inputs so far have produced. They determine whether
+ * the next input is valid.
+ */
 export class Machines {
   readonly topology: Topology
   readonly #laptop: ActorId
@@ -49,12 +52,12 @@ export class Machines {
     return to
   }
 
-  /** The machine at the address of an input for a host. */
+  /** The machine that a host input is addressed to. */
   hostAt(to: ActorId): HostSpec | undefined {
     return slotOf(to) === 0 ? this.#members[hostOf(to) - 1]?.spec : undefined
   }
 
-  /** Whether what is entered may go there: the laptop's terminal, or the console of a machine. */
+  /** Whether `to` accepts terminal input: it is the laptop's terminal or a machine's console. */
   isTerminal(to: ActorId): boolean {
     const spec = this.#members[hostOf(to) - 1]?.spec
     return to === this.#laptop || (spec !== undefined && slotOf(to) === 0 && hasConsole(spec))
@@ -64,7 +67,7 @@ export class Machines {
     return refusalOf(this.#members, input)
   }
 
-  /** Whether traffic starts and stops there. */
+  /** Whether `to` is the traffic generator. */
   isTraffic(to: ActorId): boolean {
     return to === trafficOf(this.#members)
   }
@@ -73,7 +76,7 @@ export class Machines {
     return refusalOfTraffic(this.#flows, input)
   }
 
-  /** That input is given. */
+  /** Updates the tracked state with an accepted input. */
   take({ body }: Input): void {
     if (isTrafficInput(body)) this.#flows = runningAfter(this.#flows, body)
     const { line, stdin, text } = body as {
@@ -87,7 +90,7 @@ export class Machines {
   }
 }
 
-/** An input that follows `before`: one of the closed list, for something that is there. */
+/** Reads the input that follows `before`. It must have a known type and an existing recipient. */
 export function readInput(fields: Reader, machines: Machines, before: Input | undefined): Input {
   const at = fields.whole("at", before?.at ?? 1, momentMax) as Micros
   const number = fields.whole("number", (before?.number ?? 0) + 1, (before?.number ?? 0) + 1)
@@ -163,13 +166,13 @@ function readBody(outer: Reader, machines: Machines, to: ActorId): Body {
   }
 }
 
-/** The longest name of a line or a shell. */
+/** The maximum length of a run ID or shell ID. */
 const runMax = 100
 
 const optional = (fields: Reader, field: string, max: number): object =>
   fields.get(field) === undefined ? {} : { [field]: fields.text(field, max) }
 
-/** The fields of a body by its type; undefined where there is no such input. */
+/** The allowed fields for a body's type; undefined for an unknown type. */
 function bodyFields(value: Json | undefined): readonly string[] | undefined {
   const type = isObject(value) ? value["type"] : undefined
   if (typeof type !== "string") return undefined
@@ -230,7 +233,7 @@ function readChange(fields: Reader, type: TopologyInput["type"], machines: Machi
   return input
 }
 
-/** The most ends of a rule. */
+/** The maximum number of hosts or zones on each side of a network rule. */
 const endsMax = 6_000
 
 function readRule(fields: Reader): Rule {
@@ -256,7 +259,7 @@ function readRule(fields: Reader): Rule {
   }
 }
 
-/** The longest that a rule delays. */
+/** The maximum delay of a network rule. */
 const delayMax = 3_600_000_000
 
 function readEffect(path: string, value: Json | undefined): Effect {

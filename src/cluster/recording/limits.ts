@@ -1,15 +1,15 @@
 import { minutes } from "../../base/time.ts"
 
-/** What a recording holds at most: inputs of one branch, and the characters of its texts, of one line and of one text. */
+/** The limits of a recording: inputs per branch, total characters of text, and characters per line. */
 export const inputsMax = 20_000
 export const textsMax = 20_000_000
 export const lineMax = 200_000
-/** Branches of a world, the first one included, and the characters of a branch's name. */
+/** The maximum number of branches, including the first, and the maximum length of a branch name. */
 export const branchesMax = 20
 export const branchNameMax = 60
-/** The latest moment to which a recording may lead: a week. Whoever opens it has to run it. */
+/** The maximum simulated duration of a recording: one week. Opening a recording replays all of it. */
 export const momentMax = minutes(7 * 24 * 60)
-/** The longest text of a recording that is read. */
+/** The maximum size of a recording file, in characters. */
 export const charactersMax = 50_000_000
-/** The longest name or code of a student. */
+/** The maximum length of a student's name or code. */
 export const studentMax = 100

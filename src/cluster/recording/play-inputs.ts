@@ -5,7 +5,7 @@ import { readPlay } from "../../scenarios/script/play.ts"
 import { Refused, type Reader } from "./fields.ts"
 import { studentMax } from "./limits.ts"
 
-/** The fields of what a director is told. */
+/** The allowed fields of each scenario runner input. */
 export const playFields: Readonly<Record<PlayInput["type"], readonly string[]>> = {
   "play/start": ["script", "seed", "hides", "student"],
   "play/update": ["script"],
@@ -21,7 +21,7 @@ export const playFields: Readonly<Record<PlayInput["type"], readonly string[]>> 
 
 const nameMax = 100
 
-/** What a director is told, as somebody else recorded it. */
+/** Validates a scenario runner input from an untrusted recording. */
 export function readPlayInput(fields: Reader, type: PlayInput["type"]): PlayInput {
   switch (type) {
     case "play/start":
@@ -49,7 +49,7 @@ export function readPlayInput(fields: Reader, type: PlayInput["type"]): PlayInpu
   }
 }
 
-/** A part of a script, in which everything is right. */
+/** Reads a script or a part of one, and throws unless it is valid. */
 function scriptIn(fields: Reader, field: string, whole: (part: JsonObject) => JsonObject): JsonObject {
   const value = fields.get(field)
   if (

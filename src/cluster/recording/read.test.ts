@@ -47,7 +47,7 @@ const problemOf = (value: unknown): string => {
   return read.ok ? "" : read.error
 }
 
-it("takes every input of the closed list, and branches that share their first ones", () => {
+it("accepts every known input type, and branches that share their first inputs", () => {
   const read = readSaved(saved)
   expect(read).toEqual({ ok: true, value: expect.objectContaining({ branches: saved.branches, branch: 2, now: 300 }) })
   expect(inputsOf((read as { readonly value: Saved }).value, 2).map(({ at }) => at)).toEqual([10, 20, 26])
@@ -68,16 +68,16 @@ it.each<[string, unknown, string]>([
   ["a prototype", JSON.parse('{"branches":[],"__proto__":{"version":1}}'), "__proto__: unknown field"],
   ["a huge seed", { ...saved, seed: 1e300 }, "seed: must be a whole number from 0 to 2147483647"],
   ["no number", { ...saved, now: Number.NaN }, "now: must be a whole number from 0 to 400"],
-  ["a moment that its branch has not seen", { ...saved, now: 401 }, "now: must be a whole number from 0 to 400"],
+  ["a time after the end of its branch", { ...saved, now: 401 }, "now: must be a whole number from 0 to 400"],
   [
-    "a moment in a hundred years",
+    "a time a hundred years ahead",
     { recording: { ...head, inputs: [] }, now: 3.2e15 },
     "now: must be a whole number from 0 to 604800000000",
   ],
   ["no hash", { ...saved, hash: "<script>" }, "hash: must be 16 hexadecimal digits"],
-  ["a topology that can't be", { ...saved, topology: { nodes: -1 } }, "topology.nodes: must be a whole number"],
+  ["an invalid topology", { ...saved, topology: { nodes: -1 } }, "topology.nodes: must be a whole number"],
   [
-    "a topology like a well",
+    "a deeply nested topology",
     { ...saved, topology: { nodes: JSON.parse("[".repeat(500) + "]".repeat(500)) } },
     "nested too deeply",
   ],
@@ -87,20 +87,24 @@ it.each<[string, unknown, string]>([
     "topology.nodeSize.cpu: must be a quantity",
   ],
   [
-    "a part that is no text",
+    "a component name that is not a string",
     { ...saved, topology: { without: [{ toString: 1 }] } },
     "topology.without[0]: must be one of",
   ],
   ["no branch", { ...saved, branches: [] }, "branches: must not be empty"],
   ["a branch that is not there", { ...saved, branch: 3 }, "branch: there is no branch 3"],
-  ["two of one number", { ...saved, branches: [first, { ...second, id: 1 }] }, "branches[1].id: duplicate branch 1"],
+  [
+    "a duplicate branch ID",
+    { ...saved, branches: [first, { ...second, id: 1 }] },
+    "branches[1].id: duplicate branch 1",
+  ],
   [
     "a child before its parent",
     { ...saved, branches: [second, first] },
     "branches[0].parent: there is no branch 1 before this one",
   ],
   [
-    "more shared than there is",
+    "more shared inputs than the parent has",
     { ...saved, branches: [first, { ...second, shared: 14 }] },
     "branches[1].shared: must be a whole number from 0 to 13",
   ],
@@ -122,7 +126,7 @@ it.each<[string, unknown, string]>([
     "branches[0].inputs[0].body.type: is not a known input type",
   ],
   [
-    "an input that a map would know",
+    "an input type that is an Object.prototype key",
     withInput(1, { body: { type: "constructor" } }),
     "branches[0].inputs[0].body.type: is not a known input type",
   ],
@@ -132,7 +136,7 @@ it.each<[string, unknown, string]>([
     "branches[0].inputs[0].to: is not a valid target for host/crash",
   ],
   [
-    "an input for a machine that has not come yet",
+    "an input for a machine that is not added yet",
     { ...saved, branches: [{ ...first, inputs: [input(1, 10, host(8), { type: "host/crash" })] }], branch: 1, now: 1 },
     "inputs[0].to: is not a valid target",
   ],
@@ -152,7 +156,7 @@ it.each<[string, unknown, string]>([
     "branches[0].inputs[1].body.process: must be one of etcd, kube-apiserver",
   ],
   [
-    "a body with more",
+    "a body with an extra field",
     withInput(1, { body: { type: "host/crash", also: 1 } }),
     "branches[0].inputs[0].body.also: unknown field",
   ],
@@ -177,30 +181,26 @@ it.each<[string, unknown, string]>([
     "branches[0].inputs[11].to: is not a valid target for terminal/eof",
   ],
   [
-    "a rule of another sort",
+    "an unknown rule effect",
     withInput(5, { body: { type: "net/rule", rule: { id: "r", from: ["a"], to: ["*"], effect: { type: "fire" } } } }),
     "body.rule.effect.type: must be one of partition",
   ],
   [
-    "a rule about nobody",
+    "a rule without hosts",
     withInput(5, { body: { type: "net/rule", rule: { id: "r", from: [], to: ["*"], effect: { type: "partition" } } } }),
     "body.rule.from: must name at least one host or zone",
   ],
   [
-    "a zone that can't be",
+    "an unknown zone",
     withInput(7, { body: { type: "topology/add-node", zone: "moon" } }),
     "branches[0].inputs[6].body.type: action rejected: zone/unknown moon",
   ],
-  [
-    "an input after the moment",
-    { recording: { ...head, inputs }, now: 50 },
-    "recording.inputs[5].at: is after the end",
-  ],
-])("refuses %s by the name of the field", (_, value, problem) => {
+  ["an input after the end", { recording: { ...head, inputs }, now: 50 }, "recording.inputs[5].at: is after the end"],
+])("rejects %s and names the field", (_, value, problem) => {
   expect(problemOf(value)).toContain(problem)
 })
 
-it("refuses a text that is none, or too long, and never throws, whatever it is given", () => {
+it("rejects invalid or oversized JSON, and never throws for any value", () => {
   expect(parseSaved("{")).toEqual({ ok: false, error: "is not JSON" })
   expect(parseSaved("[".repeat(100_000))).toEqual({ ok: false, error: "is not JSON" })
   expect(parseSaved(" ".repeat(50_000_001))).toMatchObject({ error: "more than 50000000 characters" })
@@ -212,7 +212,7 @@ it("refuses a text that is none, or too long, and never throws, whatever it is g
   )
 })
 
-it("takes nothing that a world would not: one that is spoilt anywhere is refused, or runs", () => {
+it("either rejects a corrupted recording or replays it without error", () => {
   const paths = pathsOf(saved)
   const spoil = fc.record({
     path: fc.constantFrom(...paths),
@@ -232,7 +232,7 @@ it("takes nothing that a world would not: one that is spoilt anywhere is refused
   )
 })
 
-/** Every place in a value. */
+/** The path of every nested value. */
 function pathsOf(value: unknown, path: readonly string[] = []): readonly (readonly string[])[] {
   const inner =
     typeof value === "object" && value !== null
@@ -241,7 +241,7 @@ function pathsOf(value: unknown, path: readonly string[] = []): readonly (readon
   return path.length === 0 ? inner : [path, ...inner]
 }
 
-/** The same with another value at a place. */
+/** A copy of `value` with `other` at the path. */
 function spoilt(value: unknown, [key, ...rest]: readonly string[], other: unknown): unknown {
   if (key === undefined) return other
   const changed = spoilt((value as Record<string, unknown>)[key], rest, other)

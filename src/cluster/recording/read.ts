@@ -15,9 +15,9 @@ import { Machines, readInput } from "./inputs.ts"
 import { branchesMax, branchNameMax, charactersMax, inputsMax, momentMax } from "./limits.ts"
 
 /**
- * A saved world or a recording from outside: a file, a link, what a browser kept. Every field is looked at, and what comes out is made of
- * nothing else; whatever is wrong is refused by the name of its field. Takes any value and never throws. A recording of one history
- * (`{ recording, now, hash }`) becomes a world of one branch.
+ * Validates an untrusted saved world or recording from a file, a link or browser storage. The result contains only
+ * validated fields, and an error names the invalid field. Accepts any value and never throws. A single-history
+ * recording (`{ recording, now, hash }`) becomes a world with one branch.
  */
 export function readSaved(value: unknown): Result<Saved> {
   try {
@@ -28,7 +28,7 @@ export function readSaved(value: unknown): Result<Saved> {
   }
 }
 
-/** The same of a text. */
+/** Like `readSaved`, for JSON text. */
 export function parseSaved(text: string): Result<Saved> {
   if (text.length > charactersMax) return refusal(`more than ${charactersMax} characters`)
   let value: unknown
@@ -170,7 +170,7 @@ function readBranch(fields: Reader, before: readonly SavedBranch[], machines: Ma
   }
 }
 
-/** The inputs that follow `first`: in order, and each one that the world of that moment can take. */
+/** Reads the inputs that follow `first`. They must be in order, and each must be valid for the world at its time. */
 function readInputs(fields: Reader, first: readonly Input[], machines: Machines): readonly Input[] {
   const list = fields.list("inputs", inputsMax - first.length)
   for (const input of first) machines.take(input)

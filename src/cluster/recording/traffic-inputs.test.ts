@@ -20,7 +20,7 @@ const users: HostSpec = {
 
 const client = actorId(1 as HostId, 2)
 
-/** What is said of inputs that follow each other; "taken" of the last where all are taken. */
+/** Reads the inputs in order. Returns the first error, or "taken" if all are accepted. */
 function said(...bodies: readonly Json[]): string {
   const machines = new Machines(defaultTopology, [users])
   try {
@@ -50,7 +50,7 @@ const start = {
   keepAlive: false,
 }
 
-it("takes traffic that starts, changes and stops", () => {
+it("accepts traffic that starts, changes and stops", () => {
   expect(said(start, { type: "traffic/rate", id: "web", rate: 100 }, { type: "traffic/stop", id: "web" }, start)).toBe(
     "taken",
   )
@@ -67,6 +67,6 @@ it.each([
   [[start, start], "input.body.type: action rejected: flow/taken web"],
   [[{ type: "traffic/stop", id: "web" }], "input.body.type: action rejected: flow/none web"],
   [Array.from({ length: 3 }, (_, i) => ({ ...start, id: `f${i}`, rate: 8_000 })), "flow/total 20000 24000"],
-] as const)("refuses %j by name", (bodies, problem) => {
+] as const)("rejects %j and names the field", (bodies, problem) => {
   expect(said(...(bodies as unknown as readonly Json[]))).toContain(problem)
 })

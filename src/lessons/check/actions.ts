@@ -28,13 +28,13 @@ type Read = (rest: string, files: Files) => object | { readonly error: string }
 
 const needs = (what: string): { readonly error: string } => ({ error: `needs ${what}` })
 
-/** "app=web" is a selector, "zone-b" a zone; all else is a name. */
+/** "app=web" is a selector and "zone-b" a zone. Anything else is a name. */
 function targetOf(word: string): JsonObject {
   if (word === "") return {}
   return word.includes("=") ? { selector: word } : /^zone-[a-z]$/.test(word) ? { zones: [word] } : { names: [word] }
 }
 
-/** Every word with which a line may begin. */
+/** The parser of each keyword that a line may begin with. */
 const words: Readonly<Record<string, Read>> = {
   $: (command) => (command === "" ? needs("a command") : { type: "command", command }),
   apply: (file, files) =>
@@ -82,7 +82,7 @@ const words: Readonly<Record<string, Read>> = {
   ),
 }
 
-/** Reads such a file; or says what is wrong with its lines. Lines that are empty or begin with # are left out. */
+/** Parses a learner script into actions and problems. Empty lines and lines that begin with # are skipped. */
 export function readActions(
   files: Files,
   file: string,

@@ -35,7 +35,7 @@ export function attemptsIn(files: Files): {
   return { attempts: [{ file: "", actions: [] }, ...read], problems }
 }
 
-/** Runs every attempt once per seed. Yields, for each seed, why each attempt went wrong, or "" where it did not. */
+/** Runs every attempt once per seed. Yields, for each seed, the error of each attempt, or "" if it had none. */
 export function* runAttempts(
   lesson: Lesson,
   attempts: readonly Attempt[],

@@ -1,6 +1,6 @@
 import type { Stage } from "../../cluster/stage.ts"
 
-/** Whether a name in `focus` or `spotlight` stands for something in the cluster right now. */
+/** Whether a name in `focus` or `spotlight` currently matches something in the cluster. */
 export function isInCluster(stage: Stage, key: string): boolean {
   const [first = "", ...rest] = key.split("/")
   if (key === "nodes" || key === "services" || (rest.length <= 1 && stage.has(first, rest[0]))) return true

@@ -19,10 +19,10 @@ const goalTimeout = minutes(7)
 /** The pause after each command that is copied from the text. */
 const readingTime = seconds(5)
 
-/** A fault in the lesson, for its author to fix. */
+/** A defect in the lesson, for its author to fix. */
 export class CheckFailure extends Error {}
 
-/** Receives what a check finds besides its verdict. */
+/** Receives a check's output other than its verdict. */
 export interface Observer {
   /** Commands with their output, and the values in the text. */
   readonly log?: (text: string) => void
@@ -32,7 +32,7 @@ export interface Observer {
   readonly warnOfScript?: (problem: Problem) => void
 }
 
-/** Takes a lesson as a reader would. It reads on by itself until it reaches a task. */
+/** Takes a lesson as a learner would. It advances automatically until it reaches a task. */
 export class Learner {
   readonly #lesson: Lesson
   readonly #observer: Observer

@@ -2,25 +2,25 @@ import { diagramViews, type Block, type Prediction, type Step, type Template } f
 import { templateOf, type Markdown, type Node, type NodeOf } from "./markdown.ts"
 import { blocksOf, lineOf, wordsOf, type Complain } from "./words.ts"
 
-/** A step with the line on which it begins. */
+/** A step with its starting line in the file. */
 export type Placed = Step & { readonly line: number }
 
-/** A hint, before it is with its check. */
+/** A hint that is not yet attached to its check. */
 export interface Hint {
   readonly type: "hint"
   readonly line: number
-  /** The goal that it helps with; the one of the last check where it says none. */
+  /** The goal that the hint is for. If empty, it is the goal of the preceding check. */
   readonly for: string
   readonly blocks: readonly Block[]
 }
 
 type Directive = NodeOf<"containerDirective" | "leafDirective">
 
-/** A directive that is being read. */
+/** The context for reading one directive. */
 interface Reading {
   readonly children: readonly Node[]
   readonly blocks: readonly Block[]
-  /** An attribute; "" where it is not given, which is complained of where it must be. */
+  /** An attribute's value, or "" if it is absent. A missing required attribute has already been reported. */
   readonly text: (name: string) => string
   readonly template: (name: string) => Template
   readonly complain: Complain
@@ -29,13 +29,13 @@ interface Reading {
 }
 
 interface Shape {
-  /** The attributes that must be there, and those that may. */
+  /** The required attributes (`needs`) and the optional ones (`takes`). */
   readonly needs: readonly string[]
   readonly takes: readonly string[]
   readonly read: (reading: Reading) => Step | Omit<Hint, "line">
 }
 
-/** Every directive that there is. */
+/** All directives, by name. */
 const shapes: Readonly<Record<string, Shape>> = {
   mark: { needs: ["id"], takes: [], read: ({ text, blocks }) => ({ type: "mark", id: text("id"), blocks }) },
   predict: { needs: ["id"], takes: ["answer", "measure", "unit"], read: readPrediction },
@@ -51,7 +51,7 @@ const shapes: Readonly<Record<string, Shape>> = {
   debrief: { needs: [], takes: [], read: ({ blocks }) => ({ type: "debrief", blocks }) },
 }
 
-/** The steps of a text in order, and the hints between them. What stands between directives is read as it is. */
+/** The steps and hints of a document, in order. Markdown between directives becomes text steps. */
 export function stepsIn(source: Markdown, complain: Complain): readonly (Placed | Hint)[] {
   return source.root.children.flatMap((node): readonly (Placed | Hint)[] => {
     if (node.type === "containerDirective" || node.type === "leafDirective")
@@ -94,7 +94,7 @@ function readDirective(node: Directive, source: Markdown, complain: Complain): r
   return [{ ...read({ children, blocks, text, template, complain, line, source }), ...(view && { view }), line }]
 }
 
-/** The part may ask for something: `asks="Delete me" line="kubectl delete pod web-1"`, or `asks="Why am I here?"`. */
+/** A spotlight may have a button: `asks="Delete me" line="kubectl delete pod web-1"`, or `asks="Why am I here?"`. */
 function readSpotlight({ text, template, blocks, complain, line }: Reading): Step {
   const words = text("asks")
   if (words === "" && text("line") !== "") complain(line, "needs a button label in asks", "line")
@@ -115,7 +115,7 @@ function readRun({ text, blocks, complain, line }: Reading): Step {
   return { type: "run", ...(text("id") === "" ? {} : { id: text("id") }), until: text("until"), speed, blocks }
 }
 
-/** The question, and a list of what may be chosen: `- a: Its Pods are deleted`. */
+/** Reads the question and its list of choices, each in the form `- a: Its Pods are deleted`. */
 function readPrediction({ children, text, complain, line, source }: Reading): Prediction {
   const choices = children
     .flatMap((node) => (node.type === "list" ? node.children : []))

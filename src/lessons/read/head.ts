@@ -23,7 +23,7 @@ const goal = record({
   unless: optional(list(record({ when: expression("When to show this feedback"), say: words }), { max: 20 })),
 })
 
-/** What stands between the lines of `---` at the top of a lesson.md. */
+/** The schema of a lesson.md's front matter. */
 export const head = record({
   id: described("The lesson's id; links and saved progress refer to it", name),
   title: text({ max: 100 }),

@@ -55,7 +55,7 @@ const problemsOf = (text: string): readonly string[] => {
   return "problems" in lesson ? lesson.problems.map(({ line, field, message }) => `${line} ${field}: ${message}`) : []
 }
 
-test("a lesson is read whole: its words, values of the run, questions, checks and hints", () => {
+test("parses a lesson's text, expressions, predictions, checks and hints", () => {
   const lesson = read(`---\n${head}---\n${body}`)
   if ("problems" in lesson) throw new Error(JSON.stringify(lesson.problems))
   const victim = { value: "victim" }
@@ -123,7 +123,7 @@ test("a lesson is read whole: its words, values of the run, questions, checks an
   ])
 })
 
-test("a part of the picture may ask for a favour, and links lead to views that there are", () => {
+test("parses a spotlight's button, and accepts only links to existing views", () => {
   const spotlight = (attributes: string): string =>
     `:::spotlight{on="{{ victim }}" ${attributes}}\n[Look](view:compare).\n:::\n`
   const lesson = read(
@@ -144,7 +144,7 @@ test("a part of the picture may ask for a favour, and links lead to views that t
   ])
 })
 
-test("what is wrong is said with its line and field, all of it at once", () => {
+test("reports all errors at once, each with its line and field", () => {
   const wrongHead = head
     .replace("minutes: 12", "minutes: twelve\nhint: none")
     .replace("id: recovered", "id: Recovered!")
@@ -178,7 +178,7 @@ test("what is wrong is said with its line and field, all of it at once", () => {
   `)
 })
 
-test("hints of the head come last, with its last goal", () => {
+test("appends the front matter's hints to the last goal", () => {
   const lesson = read(`---\n${head}hints: [Compare the Leases.]\n---\n${body}`)
   if ("problems" in lesson) throw new Error(JSON.stringify(lesson.problems))
   const hints = lesson.steps.flatMap((step) => (step.type === "check" ? step.hints : []))
@@ -188,7 +188,7 @@ test("hints of the head come last, with its last goal", () => {
   ])
 })
 
-test("what would never come true, or never be seen, is told", () => {
+test("reports conditions that can never hold and content that would never be shown", () => {
   const wrong = body
     .replace("node(victim).ready == 'Unknown'", "node(victim).ready")
     .replace(":::hint", ':::hint{for="recoverd"}')
@@ -204,7 +204,7 @@ test("what would never come true, or never be seen, is told", () => {
   `)
 })
 
-test("what is wrong in expressions and in the scenario is found where it stands", () => {
+test("locates errors in expressions and in the scenario file", () => {
   expect(problemsOf(`---\n${head.replace('"true"', '"pods().sise() == 3"')}---\n${body}`)).toMatchInlineSnapshot(`
     [
       "8 goal.expect: undeclared reference to 'sise'",
@@ -233,7 +233,7 @@ test("what is wrong in expressions and in the scenario is found where it stands"
   `)
 })
 
-test("nothing in a lesson becomes a part of the page that its author did not write as words", () => {
+test("rejects HTML, javascript: links and external images", () => {
   const hostile =
     "<img src=x onerror=alert(1)> and <b>more</b>\n\n[Look](javascript:alert(1)), ![at](https://example.com/spy.png)\n\n"
   expect(problemsOf(`---\n${head}---\n${hostile}${body}`)).toMatchInlineSnapshot(`
@@ -245,7 +245,7 @@ test("nothing in a lesson becomes a part of the page that its author did not wri
   `)
 })
 
-test("whatever is in a file, it is read in bounded time or refused, and pollutes nothing", () => {
+test("reads or rejects any input in bounded time, without prototype pollution", () => {
   const pieces = fc.constantFrom(
     ":::",
     "::",
@@ -304,7 +304,7 @@ test("whatever is in a file, it is read in bounded time or refused, and pollutes
   expect(problemsOf(`---\na: &a [1]\n${"b: *a\n".repeat(3_000)}---\n`)).toHaveLength(1)
 })
 
-test("the published schema of a lesson's head is that of its reader: `npx vitest run -u` writes it anew", async () => {
+test("the published front matter schema matches the reader (update with `npx vitest run -u`)", async () => {
   const schema = {
     $schema: "http://json-schema.org/draft-07/schema#",
     title: "Lesson",
@@ -314,7 +314,7 @@ test("the published schema of a lesson's head is that of its reader: `npx vitest
   await expect(`${JSON.stringify(schema, null, 2)}\n`).toMatchFileSnapshot("../../../public/schemas/lesson.json")
 })
 
-test("a lesson is read in the language that was asked for, where it is there in it", () => {
+test("reads a lesson in the requested language if a translation exists", () => {
   const files = {
     "lesson.md": `---\n${head}---\n${body}`,
     "lesson.de.md": `---\n${head.replace("The node that stopped calling home", "Der verstummte Knoten")}---\n${body}`,
@@ -325,7 +325,7 @@ test("a lesson is read in the language that was asked for, where it is there in 
   expect(readLesson(files, "fr")).not.toHaveProperty("language")
 })
 
-test("a directive without words need not be closed before the next one", () => {
+test("an empty directive need not be closed before the next one", () => {
   const read = (text: string): unknown =>
     readLesson({ "lesson.md": `---\n${head}---${text}`, "scenario.yaml": scenario })
   expect(read(body.replace("Watch its ring.\n:::\n", ""))).toEqual(read(body.replace("Watch its ring.\n", "")))

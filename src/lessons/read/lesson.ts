@@ -12,15 +12,15 @@ import { partsOf, readHead } from "./parts.ts"
 import { readScript } from "./script.ts"
 import type { Complain } from "./words.ts"
 
-/** More about one file nobody reads. */
+/** The maximum number of problems reported for one lesson. */
 const problemsMax = 50
 
-/** Reads a lesson from its folder, in that language where it is there in it; or says all that is wrong with it. */
+/** Reads a lesson from its folder, in `language` if a translation exists. Returns all problems if it is invalid. */
 export function readLesson(files: Files, language = ""): Lesson | { readonly problems: readonly Problem[] } {
   const file = Object.hasOwn(files, `lesson.${language}.md`) ? `lesson.${language}.md` : "lesson.md"
   const problems: Problem[] = []
   const complain: Complain = (line, message, field = "") => {
-    // A line with much HTML in it is told so once.
+    // Report each problem once per line, even if the line has many HTML tags.
     if (!problems.some((told) => told.line === line && told.field === field && told.message === message))
       problems.push({ file, line, field, message })
     return undefined
@@ -51,11 +51,11 @@ export function readLesson(files: Files, language = ""): Lesson | { readonly pro
 interface Asked {
   readonly expression: Expression
   readonly line: number
-  /** Whether time runs on until it is true. */
+  /** Whether it is the `until` condition of a run step, and so must be boolean. */
   readonly decides?: true
 }
 
-/** What a step asks of the run besides the values in its words. */
+/** The expressions of a step other than those embedded in its text. */
 function conditionsOf(step: ReturnType<typeof stepsIn>[number]): readonly Asked[] {
   if (step.type === "run") return [{ expression: step.until, line: step.line, decides: true }]
   return step.type === "predict" && typeof step.truth !== "string"

@@ -5,14 +5,20 @@ import { gfmTable } from "micromark-extension-gfm-table"
 import { directive } from "micromark-extension-directive"
 import type { Expression, Files, Template, Value } from "../contract.ts"
 
-/** Characters of a private meaning, which stand for a value while Markdown is read: no rule of Markdown applies to what is between the braces. */
+/**
+ * Private-use characters that delimit an expression's placeholder during parsing, so that Markdown rules do not apply
+ * between the braces.
+ */
 const [before, after] = ["\uE000", "\uE001"]
 const held = new RegExp(`${before}(\\d+)${after}`)
 
-/** What Markdown can be made to take an age for: the depth of lists and quotes, and the marks in one paragraph that may be emphasis. */
+/**
+ * Limits on what makes Markdown parsing very slow: the nesting of lists and quotes, and the emphasis marks in one
+ * paragraph.
+ */
 const limits = { depth: /^(?:[ \t]*(?:>|[-+*]|\d{1,9}[.)])){7}/, emphasisMax: 100 } as const
 
-/** Finds the line that would make a text too much to read, or that opens a directive within another one; undefined where there is none. */
+/** Finds the first line that exceeds a limit or opens a directive inside another one; undefined if there is none. */
 export function whyNotRead(text: string): { readonly line: number; readonly message: string } | undefined {
   let [opened, emphasis] = [0, 0]
   for (const [i, content] of text.split("\n").entries()) {
@@ -30,19 +36,19 @@ export function whyNotRead(text: string): { readonly line: number; readonly mess
 }
 
 type Root = ReturnType<typeof fromMarkdown>
-/** Any part of a text of Markdown. */
+/** A node of the Markdown syntax tree. */
 export type Node = Root["children"][number]
 export type NodeOf<T extends Node["type"]> = Extract<Node, { readonly type: T }>
 
-/** A text of Markdown with directives, and the values that it names. */
+/** A parsed Markdown document with directives, and the expressions embedded in it. */
 export interface Markdown {
   readonly root: Root
-  /** The files beside it, for its images. */
+  /** The files in its folder, for resolving images. */
   readonly files: Files
   readonly values: readonly { readonly expression: Expression; readonly line: number }[]
 }
 
-/** Reads Markdown with directives on lines of their own (`:::name`); `:name` within a line is a text like any other. */
+/** Parses Markdown with block directives (`:::name`). An inline `:name` stays plain text. */
 export function readMarkdown(text: string, files: Files = {}, { hasValues = true } = {}): Markdown {
   const values: { expression: Expression; line: number }[] = []
   const held = text.replace(/\{\{(.{1,500}?)\}\}/g, (whole, expression: string, offset: number) => {
@@ -61,7 +67,7 @@ export function readMarkdown(text: string, files: Files = {}, { hasValues = true
   }
 }
 
-/** A text of the tree with its values in their places. */
+/** Restores the expressions in a text from the syntax tree. */
 export const templateOf = (text: string, { values }: Markdown): Template =>
   text
     .split(held)

@@ -6,10 +6,13 @@ import { goalsOf } from "./head.ts"
 import type { HeadRead } from "./parts.ts"
 import type { Complain } from "./words.ts"
 
-/** What every lesson leads its reader through. */
+/** The step types that every lesson must contain. */
 const musts: readonly Placed["type"][] = ["predict", "run", "explain", "check", "debrief"]
 
-/** The steps in order, each check with its hints, once every step has found what it speaks of and none is missing that makes a lesson one. */
+/**
+ * Checks the steps' references and that every required step type is present. Returns the steps in order, with the hints
+ * attached to their checks.
+ */
 export function inOrder(
   found: readonly (Placed | Hint)[],
   { head, lineOf }: HeadRead,
@@ -41,7 +44,7 @@ export function inOrder(
   )
 }
 
-/** Hints that name the goal, and those that come after its check and name none. */
+/** The hints that name the goal, and those that follow its check and name no goal. */
 function hintsAfter(line: number, goal: string, found: readonly (Placed | Hint)[]): readonly (readonly Block[])[] {
   const next = found.find((step) => step.type === "check" && step.line > line)?.line ?? Infinity
   return found.flatMap((step) =>

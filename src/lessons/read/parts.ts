@@ -7,13 +7,19 @@ import { head as headShape, type Head } from "./head.ts"
 import { whyNotRead } from "./markdown.ts"
 import type { Complain } from "./words.ts"
 
-/** The longest lesson. */
+/** The maximum length of a lesson. */
 const charactersMax = 40_000
 
-/** A directive without words, right before the next one, need not be closed: with a colon less it is one of a single line. */
+/**
+ * An empty directive right before the next one need not be closed: removing one colon turns it into a single-line
+ * directive.
+ */
 const wordless = /^:(?=::(?:mark|run|check|spotlight)\{.*\}\s*\n:::\w)/gm
 
-/** The head, and the body on the lines on which it stands in the file; undefined where they can't be read at all. */
+/**
+ * Splits a lesson into front matter and body, padding the body to keep its line numbers. Undefined if the text cannot
+ * be parsed.
+ */
 export function partsOf(
   text: string,
   complain: Complain,
@@ -27,14 +33,14 @@ export function partsOf(
   return why ? complain(why.line, why.message) : { head, body }
 }
 
-/** A head that is right. */
+/** Valid front matter. */
 export interface HeadRead {
   readonly head: Head
   /** The line of a field in the file. */
   readonly lineOf: (field: string) => number
 }
 
-/** The head, and where in the file its fields are: its first line is the second of the file. */
+/** Parses the front matter and locates its fields. It starts on line 2 of the file. */
 export function readHead(text: string, complain: Complain): HeadRead | undefined {
   const {
     documents: [document],

@@ -15,7 +15,10 @@ const scenarioFile = "scenario.yaml"
 
 type Problems = { readonly problems: readonly Problem[] }
 
-/** What is played in a lesson's cluster: its goals and marks, the manifests of its `start/`, and what its scenario adds; or all that is wrong with it. `file` holds the head. */
+/**
+ * Builds a lesson's script from its goals and marks, the manifests in `start/` and its scenario file, or returns all
+ * problems. `file` is the file with the front matter.
+ */
 export function readScript(
   files: Files,
   file: string,
@@ -62,7 +65,7 @@ export function locate(
 
 const isWrong = (spec: JsonObject | Problems): spec is Problems => "problems" in spec
 
-/** What a scenario's file adds: its shape is that of every scenario. */
+/** Reads the `spec` of the lesson's scenario file, which has the same schema as any scenario. */
 function readSpec(files: Files): JsonObject | Problems {
   const {
     documents: [document],
@@ -85,14 +88,14 @@ const inScenario = (files: Files, { path, message }: FieldProblem): Problem => (
   message,
 })
 
-/** Where the head has what the script calls so; undefined where the scenario has it. */
+/** Maps a path in the script to a front matter field; undefined if the path belongs to the scenario file. */
 function fieldOfHead(head: Head, path: string): string | undefined {
   const [, index = "", field = ""] = /^goals\[(\d+)\](.*)$/.exec(path) ?? []
   if (index === "" || Number(index) >= goalsOf(head).length) return undefined
   return `${head.goal ? (index === "0" ? "goal" : `goals[${Number(index) - 1}]`) : `goals[${index}]`}${field}`
 }
 
-/** A goal as scripts have it. */
+/** Converts a front matter goal to the script's format. */
 const goalText = ({ id, within, stable, ...rest }: ReturnType<typeof goalsOf>[number]): JsonObject =>
   ({
     name: id,

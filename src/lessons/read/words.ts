@@ -1,10 +1,12 @@
 import { diagramViews, views, type Block, type CodeBlock, type Word } from "../contract.ts"
 import { templateOf, type Markdown, type Node, type NodeOf } from "./markdown.ts"
 
-/** Says what is wrong on a line of the file; gives nothing, as whoever can't go on does. */
+/**
+ * Reports a problem on a line of the file. Returns undefined, so that a caller can report and return in one statement.
+ */
 export type Complain = (line: number, message: string, field?: string) => undefined
 
-/** Deeper lists and quotes nobody reads. */
+/** The maximum nesting depth of lists, quotes and inline formatting. */
 const depthMax = 6
 
 /** The path in the lesson's folder that an image's URL refers to. */
@@ -12,7 +14,7 @@ export const imagePathOf = (url: string): string => url.replace(/^\.\//, "").rep
 
 export const lineOf = ({ position }: Pick<Node, "position">): number => position?.start.line ?? 1
 
-/** What Markdown makes of a text, as far as lessons know it; the rest is complained of and left out. */
+/** Converts Markdown nodes to lesson blocks. Unsupported nodes are reported and left out. */
 export function blocksOf(nodes: readonly Node[], source: Markdown, complain: Complain, depth = 0): readonly Block[] {
   return nodes.flatMap((node): readonly Block[] => {
     if (depth > depthMax) return no(complain, node, `lists and quotes can be nested at most ${depthMax} deep`)
@@ -52,7 +54,7 @@ export function blocksOf(nodes: readonly Node[], source: Markdown, complain: Com
   })
 }
 
-/** The words of a line. */
+/** Converts inline Markdown nodes. */
 export function wordsOf(
   nodes: NodeOf<"paragraph">["children"],
   source: Markdown,

@@ -2,11 +2,11 @@ import type { JsonObject } from "../../base/json.ts"
 import type { Micros } from "../../base/time.ts"
 import type { TrafficInput } from "../../traffic/flows.ts"
 
-/** What a cluster can do for those who use it. */
+/** The cluster capabilities that a failure impact measurement tests. */
 export const abilities = ["reads", "writes", "scheduling", "healing", "traffic", "names"] as const
 export type Ability = (typeof abilities)[number]
 
-/** What was found, as the message catalogue has it: "reads/answered". */
+/** The message catalogue key of a finding, such as "reads/answered". */
 export type Word =
   | `reads/${"answered" | "failed" | "silent"}`
   | `writes/${"made" | "failed" | "silent"}`
@@ -15,7 +15,7 @@ export type Word =
   | `traffic/${"answered" | "share" | "failed" | "nothing"}`
   | `names/${"found" | "share" | "lost" | "nothing"}`
 
-/** Whether something works, and what was seen of it. Unknown is what there was nothing to try with. */
+/** Whether a capability works, and what was observed. It is "unknown" if there was nothing to test it with. */
 export interface Finding {
   readonly works: "yes" | "partly" | "no" | "unknown"
   readonly say: Word
@@ -24,7 +24,7 @@ export interface Finding {
 
 export type Findings = Readonly<Record<Ability, Finding>>
 
-/** Something is done to a machine or a process of one. */
+/** An action on a machine or on one of its processes. */
 export type MachineDeed =
   | { readonly type: "host/crash" | "host/restart"; readonly host: string }
   | {
@@ -33,28 +33,31 @@ export type MachineDeed =
       readonly process: string
     }
 
-/** What whoever measures does to the world: on the laptop, as its users, or beside its machines. */
+/** An input that a measurement gives to the world: a command on the laptop, user traffic, or a machine action. */
 export type Deed =
   | { readonly type: "line"; readonly run: string; readonly line: string; readonly stdin?: string }
   | TrafficInput
   | MachineDeed
 
-/** Does all that, then lets so much time go by. */
+/** Performs the actions, then runs the simulation for `micros`. */
 export interface Step {
   readonly deeds: readonly Deed[]
   readonly micros: Micros
 }
 
-/** What is to be seen of the world afterwards. */
+/** Reads the state of the world after a step. */
 export interface Sight {
-  /** "pods/default/web" */
+  /** `key` has the form "pods/default/web". */
   object(key: string): JsonObject | undefined
   list(plural: string, namespace?: string): readonly JsonObject[]
-  /** What a line on the laptop has said when it had ended; undefined before. */
+  /** The exit code and output of a command on the laptop; undefined until it has finished. */
   line(run: string): { readonly exit: number; readonly text: string } | undefined
-  /** What became of requests; `unnamed`: of those that failed, how many for want of an address. */
+  /** The request counts of a traffic flow. `unnamed` counts the failures in which the name did not resolve. */
   flow(id: string): { readonly answered: number; readonly failed: number; readonly unnamed: number } | undefined
 }
 
-/** A measurement asks for steps and reads nothing but what is seen after each: whoever has a world drives it. */
+/**
+ * A measurement yields steps and reads the world only through the reader that each step returns. The owner of the world
+ * drives it.
+ */
 export type Measuring<T> = Generator<Step, T, Sight>

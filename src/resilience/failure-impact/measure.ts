@@ -4,13 +4,16 @@ import { seconds } from "../../base/time.ts"
 import type { Deed, Finding, Findings, Measuring, Sight, Word } from "./contract.ts"
 import { ownName, textOf } from "./workload.ts"
 
-/** So long an answer is waited for, and another Pod in place of one that was taken away. */
+/** How long to wait for a response, and for the replacement of a deleted Pod. */
 const patienceSeconds = 10
 const healingSeconds = 25
-/** Requests of users to a Service. */
+/** Requests per second that simulated users send to a Service. */
 const rate = 10
 const requestsMin = 40
-/** Names that users ask for, each once: of a Service, and such as every Pod has. Each question may come to another one of those that answer. */
+/**
+ * DNS names that are each looked up once: one Service name and several Pod names. Each query may reach a different DNS
+ * server.
+ */
 const names: readonly string[] = [
   "kubernetes:443",
   ...Array.from({ length: 7 }, (_, i) => `10-96-0-${i + 2}.default.pod.cluster.local:443`),
@@ -18,7 +21,7 @@ const names: readonly string[] = [
 
 const runOf = (what: string): string => `${ownName}/${what}`
 
-/** It goes where there is room, whatever is said against that: whether a Pod gets a node is the question, not which one. */
+/** Tolerates every taint: the test is whether a Pod gets scheduled, not where. */
 const pod = {
   apiVersion: "v1",
   kind: "Pod",
@@ -41,8 +44,9 @@ const flow = (id: string, target: string, perSecond = rate): Deed => ({
 })
 
 /**
- * Measures what the cluster can do just now: somebody at the laptop asks, writes and makes a Pod; users send requests to `address`, a Service's that
- * has Pods, and by names that nobody has asked for lately; then a Pod is taken away, and what comes in its place is waited for.
+ * Measures what the cluster can currently do. kubectl reads, writes and creates a Pod. Users send requests to
+ * `address`, a Service with Pods, and to names that have not been looked up recently. Finally it deletes a Pod and
+ * waits for the replacement.
  */
 export function* measure(address: string | undefined): Measuring<Findings> {
   const lines: readonly Deed[] = [
@@ -117,7 +121,7 @@ function served(sight: Sight): Finding {
   return answered === 0 ? no("traffic/failed", { count }) : partly("traffic/share", { failed, count })
 }
 
-/** What the requests come to says nothing here: only whether their names had an address. */
+/** Checks only whether the names resolved. The outcome of the requests is irrelevant. */
 function named(sight: Sight): Finding {
   const asked = names
     .flatMap((_, i) => sight.flow(`${ownName}-name-${i}`) ?? [])
@@ -129,7 +133,7 @@ function named(sight: Sight): Finding {
   return failed === count ? no("names/lost", { count }) : partly("names/share", { failed, count })
 }
 
-/** Takes a Pod away that somebody has to replace, and waits for another one. */
+/** Deletes a Pod of a ReplicaSet and waits for its replacement. */
 function* heal(before: Sight, writes: boolean): Measuring<Finding> {
   if (!writes) return no("healing/unasked")
   const victim = victimOf(before)
@@ -149,7 +153,9 @@ function* heal(before: Sight, writes: boolean): Measuring<Finding> {
   return no(others().length > 0 ? "healing/unready" : "healing/missing", { name, seconds: healingSeconds })
 }
 
-/** A ready Pod of a ReplicaSet: one that was made for this, of the learner's, or of the cluster's own. */
+/**
+ * Picks a ready Pod of a ReplicaSet. Prefers the measurement's own Pods, then the learner's, then those in kube-system.
+ */
 function victimOf(
   sight: Sight,
 ): { readonly name: string; readonly namespace: string; readonly owner: string } | undefined {

@@ -2,7 +2,7 @@ import { seconds, type Micros } from "../../base/time.ts"
 import type { Component as PlanePart } from "../../config/kubeadm/settings.ts"
 import type { MachineDeed } from "./contract.ts"
 
-/** A machine as its owner sees it. */
+/** The state of a machine and its processes. */
 interface Machine {
   readonly name: string
   readonly role: string
@@ -10,25 +10,28 @@ interface Machine {
   readonly processes: readonly { readonly name: string; readonly condition: string }[]
 }
 
-/** Something without which a cluster may have to do, how it is taken away, and how it is given back. */
+/** The outage of one component or node, with the actions that cause it and those that end it. */
 export interface Part {
   readonly name: string
-  /** The machine on which it runs; empty where that is several. */
+  /** The machine that the component runs on; empty if there are several. */
   readonly host: string
   readonly how: "stopped" | "hung" | "down"
-  /** How long it has been away when it is asked what works: at once, or when the cluster has noticed. */
+  /** How long the outage lasts before the measurement: either briefly, or until the cluster has detected it. */
   readonly micros: Micros
   readonly ends: readonly MachineDeed[]
   readonly mends: readonly MachineDeed[]
 }
 
 const soon = seconds(3)
-/** By then a node that is silent is not ready, and nobody is sent there any more. */
+/** By then an unresponsive node is NotReady and receives no more traffic. */
 const noticed = seconds(75)
 
 const planeParts: readonly PlanePart[] = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]
 
-/** The parts of a cluster, each to be taken away alone: those of its first control plane, what runs on a node, the node itself, and its DNS. */
+/**
+ * The outages to test one at a time: each component of the first control plane node, a worker's components, that worker
+ * itself, and DNS.
+ */
 export function partsOf(machines: readonly Machine[]): readonly Part[] {
   const plane = machines.find(({ role }) => role === "control-plane")
   const node = machines.find(({ role, condition }) => role === "worker" && condition === "up")
@@ -55,7 +58,7 @@ export function partsOf(machines: readonly Machine[]): readonly Part[] {
   ]
 }
 
-/** What a kubelet would start again can't be stopped: it is frozen. */
+/** A process that the kubelet would restart cannot be stopped, so it is frozen instead. */
 function partOf(process: string, how: "stopped" | "hung", hosts: readonly string[], micros: Micros): Part {
   const [end, mend] =
     how === "stopped" ? (["process/stop", "process/start"] as const) : (["process/hang", "process/resume"] as const)

@@ -3,7 +3,7 @@ import { textAt } from "../../base/json-path.ts"
 import { seconds } from "../../base/time.ts"
 import type { Measuring, Sight } from "./contract.ts"
 
-/** The name of all that is made for a measurement. */
+/** The name of every object that a measurement creates. */
 export const ownName = "what-works"
 
 const labels = { app: ownName }
@@ -29,13 +29,13 @@ const manifests: readonly JsonObject[] = [
   { apiVersion: "v1", kind: "Service", metadata: { name: ownName }, spec: { selector: labels, ports: [{ port: 80 }] } },
 ]
 
-/** Texts that `kubectl apply` reads. */
+/** Serializes objects as input for `kubectl apply`. */
 export const textOf = (objects: readonly JsonObject[]): string =>
   objects.map((object) => JSON.stringify(object)).join("\n---\n")
 
 const patienceSeconds = 30
 
-/** Sets up something to measure with; gives its address and port, or undefined where it does not come up. */
+/** Deploys the test workload. Returns its Service's address and port, or undefined if it does not become ready. */
 export function* setUp(): Measuring<string | undefined> {
   let sight = yield {
     deeds: [{ type: "line", run: `${ownName}/set-up`, line: "kubectl apply -f -", stdin: textOf(manifests) }],
@@ -49,7 +49,7 @@ export function* setUp(): Measuring<string | undefined> {
   return undefined
 }
 
-/** Whether all of it runs, and has been ready for long enough that every machine's rules know it. */
+/** Whether all replicas are ready. */
 function isReady(sight: Sight): boolean {
   const status = sight.object(`deployments/default/${ownName}`)?.["status"] as JsonObject | undefined
   return status?.["readyReplicas"] === replicas

@@ -33,7 +33,7 @@ function policyIn({ sight: { store } }: Scene): Policy {
   return last.policy
 }
 
-/** A policy's index is built once for each Policy value, and goals ask several times in every 100 ms. */
+/** A policy's index is built once for each Policy value, and goals query it several times every 100 ms. */
 const last: { policy: Policy } = { policy: { roles: [], bindings: [] } }
 
 const areSame = (a: readonly object[], b: readonly object[]): boolean =>

@@ -16,10 +16,10 @@ import { derived } from "../../base/memo.ts"
 import { NoValue } from "../../cel/values.ts"
 import type { StoreSight } from "./sight.ts"
 
-/** What conditions see of an object, besides the whole of it (`object`): a few facts by short names. */
+/** The shorthand fields that conditions can read on an object, besides the full `object`. */
 interface Facts {
   readonly type: RecordType
-  /** `now`: the instant, in microseconds since 1970, for ages. */
+  /** `now` is in microseconds since 1970, and is used to compute ages. */
   readonly of: (object: JsonObject, now: number) => { readonly [field: string]: Json }
 }
 
@@ -39,7 +39,7 @@ export const kinds = {
   definitions: kindNamed("customresourcedefinitions"),
 }
 
-/** The error of an expression that reads objects while there is nowhere to read them from. */
+/** The error of an expression that reads objects while etcd is down. */
 export const etcdDown = "objects cannot be read while etcd is down"
 
 const registryWith = derived((definition: ApiObject) => defining.extend(builtinRegistry, [definition]))
@@ -70,7 +70,10 @@ const condition = (object: JsonObject, type: string): string =>
 
 const ageOf = (time: string, now: number): number => Math.max(0, now - (parseInstant(time) ?? now))
 
-/** An object with the counts that its status leaves out at 0, as a typed client reads it: a Deployment without ready Pods has `readyReplicas` 0. */
+/**
+ * Fills in the status counts that the API omits at 0, as a typed client would: a Deployment without ready Pods has
+ * `readyReplicas` 0.
+ */
 export const withZeros = derived((object: ApiObject): JsonObject => {
   const fields = fieldsOf(object) as JsonObject
   const schema = builtinRegistry.byKind(object.apiVersion, object.kind)?.schema
@@ -177,7 +180,7 @@ export const eventFacts: Facts = {
   }),
 }
 
-/** Where a Service leads, by its EndpointSlices. */
+/** A summary of a Service's EndpointSlices. */
 export const endpointsType: RecordType = {
   name: "endpoints",
   fields: { ready: "int", serving: "int", terminating: "int", addresses: listOf("string") },

@@ -4,13 +4,13 @@ import type { Micros } from "../../base/time.ts"
 import type { FlowState } from "../../traffic/memory.ts"
 import type { AgentResult, ReadTask } from "../agent-protocol.ts"
 
-/** What somebody in the audience sees of the cluster: more than any actor does. `cluster/` provides it. */
+/** A global, read-only view of the cluster, which no simulated component has. `cluster/` implements it. */
 export interface Sight {
   readonly now: Micros
   readonly epochMicros: number
-  /** Undefined while no member of the store runs and has replayed its log: then nobody can tell what the cluster holds. */
+  /** Undefined while no etcd member is running with its log replayed. The cluster's objects cannot be read then. */
   readonly store: StoreSight | undefined
-  /** What users have sent so far and what became of it, by flow; undefined while their machine is down. */
+  /** The request counts of user traffic, by flow; undefined while the users' machine is down. */
   readonly traffic: Readonly<Record<string, Counted>> | undefined
   /** Reads a machine at once. Only observers outside the simulation can, and only within their shard. */
   readonly read?: (machine: string, task: ReadTask) => AgentResult | undefined
@@ -19,18 +19,18 @@ export interface Sight {
 export type Counted = Pick<FlowState, "sent" | "answered" | "failed" | "latencies">
 
 export interface StoreSight {
-  /** It rises with every write. */
+  /** Increases with every write. */
   readonly revision: number
-  /** Where in the store the objects of a kind lie, those of one namespace, or one object. */
+  /** The etcd key prefix of a kind or of one of its namespaces, or the key of one object. */
   placeOf(kind: Kind, namespace?: string, name?: string): string
-  /** Whether anything was written after that revision at one of these places. */
+  /** Whether anything under these key prefixes was written after the revision `after`. */
   hasNews(after: number, places: readonly string[]): boolean
   readonly term: number
-  /** The member that leads; "" while none does. */
+  /** The leader's name; "" while there is none. */
   readonly leader: string
   readonly members: number
   readonly healthy: number
-  /** Objects as the API server gives them. Of all namespaces where none is named. */
+  /** Objects as the API server serves them, from all namespaces if none is given. */
   objects(kind: Kind, namespace?: string): readonly ApiObject[]
   object(kind: Kind, name: string, namespace: string): ApiObject | undefined
 }

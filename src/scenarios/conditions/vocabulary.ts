@@ -28,7 +28,7 @@ import { sampledFunctions } from "./sampled.ts"
 import type { Scene } from "./scene.ts"
 import type { StoreSight } from "./sight.ts"
 
-/** Durations by which a cluster acts: what a text says of them is read from here. */
+/** The cluster's timing constants, as variables. Lesson texts read their values from here. */
 const settings: Readonly<Record<string, Micros>> = {
   nodeMonitorGracePeriod: monitorGrace,
   nodeLeaseDuration: seconds(nodeLeaseSeconds),
@@ -46,7 +46,7 @@ const etcdType: RecordType = {
   fields: { members: "int", healthy: "int", leader: "string", term: "int", revision: "int" },
 }
 
-/** What the store says, where one runs. */
+/** Wraps a function that reads etcd. It has no value while etcd is down. */
 const stored =
   (
     ask: (store: StoreSight, now: number, ...taken: readonly string[]) => Json | NoValue,
@@ -206,7 +206,7 @@ const functions: Vocabulary<Scene>["functions"] = {
       if (!flow) return new NoValue(`no traffic named ${name} has started`)
       const { sent, succeeded, failed, within } = flow
       const success = succeeded + failed === 0 ? 1 : succeeded / (succeeded + failed)
-      // Percentiles are found for who asks for them.
+      // Getters, so that percentiles are computed only when they are read.
       return {
         sent,
         succeeded,
@@ -232,11 +232,14 @@ const functions: Vocabulary<Scene>["functions"] = {
   },
 }
 
-/** Machines for the cluster's own parts are not among those that a play is about. */
+/** `nodes()` excludes control plane nodes. */
 const isWorker = ({ metadata }: ApiObject): boolean =>
   metadata.labels?.["node-role.kubernetes.io/control-plane"] === undefined
 
-/** What can be asked in a play with these names of its own: what it draws, and marks, which are the durations after which they were set. */
+/**
+ * The variables and functions that a scenario's expressions can use. They include its parameters and its marks, whose
+ * value is their time since the start.
+ */
 export const vocabularyOf = (params: Readonly<Record<string, Type>>, marks: readonly string[]): Vocabulary<Scene> => ({
   variables: {
     ...Object.fromEntries(marks.map((name) => [name, "duration" as const])),
@@ -247,7 +250,7 @@ export const vocabularyOf = (params: Readonly<Record<string, Type>>, marks: read
   functions,
 })
 
-/** The value of a name in a scene. */
+/** Looks up a variable's value in an evaluation context. */
 export const valueIn =
   ({ sight: { now }, startedAt, momentOf, params }: Scene) =>
   (name: string): Json | undefined => {

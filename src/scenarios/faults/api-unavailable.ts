@@ -1,7 +1,7 @@
 import { plain, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
-/** No API server runs: what is there goes on, and nobody learns or changes anything. */
+/** Stops every API server. Running workloads continue, but nothing can read or change the cluster's state. */
 export const apiUnavailable: MachineFault = {
   hits: "machines",
   roles: ["control-plane"],

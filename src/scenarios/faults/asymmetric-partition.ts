@@ -3,7 +3,7 @@ import { rule, unrule } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 import { everybody, oneWaySettings } from "./links.ts"
 
-/** One direction of links is cut: what machines say is lost, and they hear the others, or the other way round. */
+/** Drops packets in one direction only: either those that the machines send, or those that they receive. */
 export const asymmetricPartition: MachineFault<Shaped<typeof oneWaySettings>> = {
   hits: "machines",
   roles: ["worker", "control-plane", "etcd"],

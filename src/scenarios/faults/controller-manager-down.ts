@@ -1,7 +1,7 @@
 import { plain, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
-/** Nobody compares what is with what was asked for: no Pod is replaced, no node is judged, no endpoint changes. */
+/** Stops the controller manager. No Pod is replaced, no node's health is evaluated, and no endpoint changes. */
 export const controllerManagerDown: MachineFault = {
   hits: "machines",
   roles: ["control-plane"],

@@ -5,7 +5,7 @@ import { containerLoad } from "./container-load.ts"
 
 const settings = record({ workers: optional(whole(1, 256)), container: optional(text({ max: 63 })) })
 
-/** Threads in the container compute without end. They use its quota and its share of the node's CPUs. */
+/** Threads in the container run busy loops. They use its quota and its share of the node's CPUs. */
 export const cpuStress = containerLoad<Shaped<typeof settings>>("cpu-stress", settings, ({ workers = 4 }) => ({
   threads: workers,
 }))

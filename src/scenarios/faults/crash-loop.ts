@@ -2,7 +2,7 @@ import { seconds } from "../../base/time.ts"
 import { plain, toProcess } from "./deeds.ts"
 import type { ContainerFault } from "./fault.ts"
 
-/** A program dies a second after each start. Its kubelet waits longer and longer before it starts it again. */
+/** Kills a container's process one second after each start. The kubelet restarts it with increasing back-off. */
 export const crashLoop: ContainerFault = {
   hits: "pods",
   settings: plain,

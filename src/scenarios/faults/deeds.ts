@@ -5,7 +5,7 @@ import type { Rule } from "../../net/places.ts"
 import type { HostInput } from "../../sim/inputs.ts"
 import type { Deed, Machine, Process, Stage } from "./fault.ts"
 
-/** A fault about which nothing more can be said. */
+/** The settings schema of a fault that has no settings. */
 export const plain = record({})
 
 /** By this time after power-on, the DaemonSet Pods of a node are running again. */
@@ -21,7 +21,10 @@ export const toProcess = (
 
 const fabric = 0 as ActorId
 
-/** Puts a rule on the links between all machines that are hit and others: on what they send, or, one way, on what they receive. */
+/**
+ * Adds a network rule between the target machines and `others`. `direction` selects the packets that the targets send
+ * or those that they receive.
+ */
 export function rule(
   { id, machines }: Stage,
   others: readonly string[],

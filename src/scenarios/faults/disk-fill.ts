@@ -8,7 +8,7 @@ import type { Deed, MachineFault, Stage } from "./fault.ts"
 
 const settings = record({ percent: optional(whole(1, 100)) })
 
-/** Something outside any Pod fills the node's disk, so evicting Pods does not help. */
+/** Data outside any Pod fills the node's disk, so evicting Pods does not help. */
 export const diskFill: MachineFault<Shaped<typeof settings>> = {
   hits: "machines",
   roles: ["worker", "control-plane"],

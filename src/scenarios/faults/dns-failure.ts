@@ -2,10 +2,10 @@ import { seconds } from "../../base/time.ts"
 import { plain, toProcess } from "./deeds.ts"
 import type { ContainerFault } from "./fault.ts"
 
-/** What its machine calls it. */
+/** CoreDNS's process name on its machine. */
 const program = "coredns"
 
-/** CoreDNS is frozen wherever it runs: names lead nowhere, and addresses work as before. */
+/** Freezes every CoreDNS process. Names no longer resolve, but IP addresses still work. */
 export const dnsFailure: ContainerFault = {
   hits: "pods",
   part: { namespace: "kube-system", selector: "k8s-app=kube-dns" },

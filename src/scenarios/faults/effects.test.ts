@@ -45,7 +45,7 @@ test.each<[string, JsonObject, string, string?]>([
     "etcd().healthy == 0 && lease('node-1').age > duration('20s')",
     "etcd().healthy == 3",
   ],
-])("%s acts and heals", (kind, fault, symptom, healed) => {
+])("%s takes effect and recovers", (kind, fault, symptom, healed) => {
   expect(outcomeOf(lab, { kind, ...fault }, symptom, healed)).toBe("acts")
 })
 

@@ -5,40 +5,40 @@ import type { Micros } from "../../base/time.ts"
 import type { ActorId, Body, HostId, HostSpec } from "../../sim/types.ts"
 import type { AgentTask } from "../agent-protocol.ts"
 
-/** Something that the director does to the world. */
+/** An input that the scenario runner sends to an actor. */
 export interface Deed {
   readonly to: ActorId
   readonly body: Body
 }
 
-/** A machine that a fault hits. */
+/** A machine that a fault targets. */
 export interface Machine {
   readonly id: HostId
   readonly spec: HostSpec
 }
 
-/** A container that runs, as the process that it is. */
+/** The process of a running container. */
 export interface Process {
   readonly host: HostId
   readonly name: string
 }
 
-/** What a fault hits, and under what name. */
+/** The resolved targets of an active fault, and its ID. */
 export interface Stage {
-  /** Unlike that of any other fault under way: names of rules begin with it. */
+  /** Unique among active faults. The IDs of its network rules begin with it. */
   readonly id: string
   readonly machines: readonly Machine[]
-  /** What its target names, where that is no machine. */
+  /** The names in its target that are not machines. */
   readonly names: readonly string[]
 }
 
-/** One kind of trouble: by what it comes about in this world, and how it ends. */
+/** A kind of fault: how it is injected and how it is undone. */
 export type Fault<W = unknown> = MachineFault<W> | PodFault<W>
 
 interface Common<W> {
-  /** What a file says under `with`. */
+  /** The schema of the fault's `with` field. */
   readonly settings: Shape<W>
-  /** Without a target it hits all that there is of what it hits. */
+  /** Without a target, it applies to all eligible machines or Pods. */
   readonly everywhere?: true
   /** It acts only in clusters that enforce resource limits. */
   readonly needsLimits?: true
@@ -50,14 +50,17 @@ interface Common<W> {
   readonly once?: true
 }
 
-/** It is done to machines, to their init or to the links between them, once at its beginning and once at its end. */
+/** A fault on machines, their init or the links between them. It acts once when it begins and once when it ends. */
 export interface MachineFault<W = unknown> extends Common<W> {
   readonly hits: "machines"
-  /** Which ones, by their roles. Where the first is not the only one, the others are hit only by name or zone. */
+  /**
+   * The roles of the machines that it can target. Machines with any role but the first must be named explicitly or by
+   * zone.
+   */
   readonly roles: readonly string[]
-  /** Its target names images and no machines. */
+  /** Its target names images instead of machines. */
   readonly images?: true
-  /** Nobody hears of its machines while it lasts. */
+  /** Its machines appear unresponsive while it lasts. */
   readonly silences?: true
   /** Only machines with this systemd unit or static Pod can be hit. */
   readonly unit?: string
@@ -65,7 +68,7 @@ export interface MachineFault<W = unknown> extends Common<W> {
   readonly addon?: string
   /** A reboot undoes it. If another fault caused the reboot, it is injected again this long after power-on. */
   readonly reinjectAfter?: Micros
-  /** What each machine's agent does when it begins. */
+  /** A task for each machine's agent to run when the fault begins. */
   readonly task?: AgentTask
   /** The fewest machines that it must hit out of `total`. Without a target it hits that many, the etcd leader first. */
   needs?(total: number): number
@@ -82,7 +85,7 @@ interface OnPods<W> extends Common<W> {
   cannot?(pod: JsonObject, settings: W): string | undefined
   /** Likewise, why it acts without the effect that its name promises. */
   caveat?(pod: JsonObject): string | undefined
-  /** The Pods of one of the cluster's own parts, of which the target only names machines. */
+  /** Restricts the fault to the Pods of a system component. The target then only selects their machines. */
   readonly part?: { readonly namespace: string; readonly selector: string }
 }
 
@@ -100,9 +103,9 @@ export interface PodCommandFault<W = unknown> extends OnPods<W> {
 export interface ContainerFault<W = unknown> extends OnPods<W> {
   /** Which containers of the Pod's spec it hits; all by default. */
   selects?(container: JsonObject, settings: W): boolean
-  /** So long after a container has started. */
+  /** The delay after a container starts before the fault is injected into it. */
   readonly afterMicros: Micros
   strike(process: Process, settings: W): Deed
-  /** What ends it for a process that is still there. */
+  /** Undoes the fault for a process that still exists. */
   release?(process: Process, settings: W): Deed
 }

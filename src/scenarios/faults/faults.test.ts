@@ -22,7 +22,7 @@ const heard = "node('node-2').ready == 'True'"
 interface Story {
   readonly kind: FaultKind
   readonly fault?: JsonObject
-  /** What somebody does meanwhile. */
+  /** An action to perform during the fault. */
   readonly meanwhile?: JsonObject
   readonly during: string
   readonly after: string
@@ -31,7 +31,7 @@ interface Story {
 const stories: readonly Story[] = [
   { kind: "NodeCrash", fault: one, during: `${silent} && traffic('users').failed > 0`, after: heard },
   { kind: "KernelHang", fault: one, during: silent, after: heard },
-  // Its Pods serve on: nobody but their kubelet has gone.
+  // The node's Pods keep serving, because only the kubelet is down.
   { kind: "KubeletDown", fault: one, during: `${silent} && traffic('users').failed == 0`, after: heard },
   {
     kind: "RuntimeDown",
@@ -109,7 +109,7 @@ const stories: readonly Story[] = [
   },
 ]
 
-test.each(stories)("$kind is seen by what it does, and heals", ({ kind, fault = {}, meanwhile, during, after }) => {
+test.each(stories)("$kind shows its symptom and recovers", ({ kind, fault = {}, meanwhile, during, after }) => {
   const script = {
     manifests: [{ name: "shop.yaml", text: shop }],
     traffic: [{ name: "users", to: "svc/web", rps: 10 }],

@@ -82,7 +82,10 @@ const known = {
 
 export type FaultKind = keyof typeof known
 
-/** All kinds of trouble, by the names that files give them. Settings were read by the fault's own shape before it gets them. */
+/**
+ * All fault kinds, by their name in scenario files. A fault's settings are validated against its own schema before it
+ * receives them.
+ */
 export const faults: Readonly<Record<FaultKind, Fault>> = known
 
 export const faultKinds = Object.keys(known) as readonly FaultKind[]

@@ -2,7 +2,7 @@ import { millis } from "../../base/time.ts"
 import { plain, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
-/** A machine's kernel stands still: nothing on it answers, and nothing on it ends. When it goes on, it goes on where it was. */
+/** Freezes a machine's kernel. Nothing on it responds or exits, and afterwards it resumes where it stopped. */
 export const kernelHang: MachineFault = {
   hits: "machines",
   roles: ["worker", "control-plane", "etcd"],

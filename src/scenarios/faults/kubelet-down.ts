@@ -1,7 +1,7 @@
 import { plain, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
-/** A node's agent is stopped: its containers run on, and nobody reports of them or changes them. */
+/** Stops a node's kubelet. Its containers keep running, but their status is not reported and they are not changed. */
 export const kubeletDown: MachineFault = {
   hits: "machines",
   roles: ["worker", "control-plane"],

@@ -8,7 +8,7 @@ import { everybody, others } from "./links.ts"
 
 const settings = record({ to: others, delay: optional(duration), jitter: optional(duration) })
 
-/** Every message on the links of machines takes so much longer, 200 ms where nothing else is said; `jitter`: and up to so much more. */
+/** Delays every message on the machines' links by `delay` (200 ms by default), plus up to `jitter`. */
 export const latency: MachineFault<Shaped<typeof settings>> = {
   hits: "machines",
   roles: ["worker", "control-plane", "etcd"],

@@ -2,7 +2,7 @@ import { optional, record } from "../../base/shape/record.ts"
 import { oneOf, text } from "../../base/shape/scalars.ts"
 import { described, list } from "../../base/shape/shape.ts"
 
-/** The other ends of links that a fault changes: machines or zones, and all without it. */
+/** The other end of the affected links: machines or zones. Defaults to all. */
 export const others = optional(
   described("The machines or zones at the other end. Default: all", list(text({ max: 100 }), { min: 1, max: 100 })),
 )

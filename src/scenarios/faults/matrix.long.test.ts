@@ -1,4 +1,4 @@
-// Every fault against every sort of target: it shows its symptom and heals, or says why it cannot act.
+// Runs every fault against every kind of target. It must show its symptom and recover, or report why it cannot act.
 import { describe, expect, test } from "vitest"
 import type { JsonObject } from "../../base/json.ts"
 import { faultLab, outcomeOf, runScript } from "../../testing/fault-lab.ts"

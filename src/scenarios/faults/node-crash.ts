@@ -1,7 +1,7 @@
 import { plain, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
-/** A machine loses its power. When it is over it is switched on again, unless somebody has done that already. */
+/** Powers a machine off. When the fault ends the machine is powered on, unless it is already running. */
 export const nodeCrash: MachineFault = {
   hits: "machines",
   roles: ["worker", "control-plane", "etcd"],

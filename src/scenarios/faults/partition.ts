@@ -3,7 +3,7 @@ import { rule, unrule } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 import { everybody, linkSettings } from "./links.ts"
 
-/** Machines are cut off: nothing gets through to them, nor from them. They run on, and believe that the others are gone. */
+/** Drops all packets to and from the machines. They keep running, and the other machines appear down to them. */
 export const partition: MachineFault<Shaped<typeof linkSettings>> = {
   hits: "machines",
   roles: ["worker", "control-plane", "etcd"],

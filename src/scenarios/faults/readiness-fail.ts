@@ -3,7 +3,9 @@ import { plain, toProcess } from "./deeds.ts"
 import type { ContainerFault } from "./fault.ts"
 import { containersOf, hasProbe } from "./pods.ts"
 
-/** Something that a program needs is gone: it runs, and answers everybody who asks with an error, probes too. */
+/**
+ * Simulates a lost dependency: the program keeps running, but answers every request with an error, including probes.
+ */
 export const readinessFail: ContainerFault = {
   hits: "pods",
   settings: plain,

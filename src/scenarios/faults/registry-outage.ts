@@ -1,7 +1,7 @@
 import { plain, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
-/** The registry refuses connections. Nodes start what they have, and nothing else. */
+/** The registry refuses connections. Nodes can start only the images that they have cached. */
 export const registryOutage: MachineFault = {
   hits: "machines",
   roles: ["registry"],

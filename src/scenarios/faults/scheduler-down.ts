@@ -1,7 +1,7 @@
 import { plain, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
-/** Nobody binds Pods to nodes any more. */
+/** Stops the scheduler, so that no Pod is bound to a node. */
 export const schedulerDown: MachineFault = {
   hits: "machines",
   roles: ["control-plane"],

@@ -1,10 +1,13 @@
 import { addonStartup, plain, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
-/** kube-proxy is frozen: on its machine the last rules stay in force, whatever becomes of the Pods to which they lead. Who starts it anew has mended it. */
+/**
+ * Freezes kube-proxy. Its node keeps the last rules, whatever happens to the Pods that they point to. Restarting
+ * kube-proxy fixes it.
+ */
 export const staleProxyRules: MachineFault = {
   hits: "machines",
-  // Users come by way of a machine with rules of its own.
+  // User traffic passes through a machine with its own kube-proxy rules.
   roles: ["worker", "control-plane", "users"],
   everywhere: true,
   addon: "kube-proxy",

@@ -1,7 +1,7 @@
 import { plain, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
-/** All machines of a zone lose their power at once, those of the control plane among them. */
+/** Powers off all machines in a zone at once, including control plane machines. */
 export const zoneOutage: MachineFault = {
   hits: "machines",
   roles: ["worker", "control-plane", "etcd", "load-balancer"],

@@ -5,7 +5,7 @@ import { faults, type FaultKind } from "../faults/index.ts"
 import type { DeedText, FaultText, Manifest, TargetText, UsersText } from "./fields.ts"
 import type { Reader, Words } from "./reader.ts"
 
-/** What a cue does. */
+/** The action of a timeline step. */
 export type Act =
   | {
       readonly type: "fault"
@@ -15,7 +15,7 @@ export type Act =
       readonly duration: Micros | undefined
     }
   | { readonly type: "apply"; readonly manifest: Required<Manifest> }
-  /** A line for the laptop, or for `node`; in a shell of that name, or in one of its own. */
+  /** A command for the laptop, or for `node`. It runs in the named shell, or else in a new one. */
   | {
       readonly type: "line"
       readonly line: Words
@@ -30,16 +30,16 @@ export type Act =
 
 export type FaultAct = Extract<Act, { readonly type: "fault" }>
 
-/** Whether it is done to the cluster, and not only shown to the audience. */
+/** Whether the action affects the cluster, as opposed to only the UI. */
 export const touchesCluster = ({ type }: Act): boolean =>
   type === "fault" || type === "apply" || type === "line" || type === "traffic"
 
-/** What a fault is to hit, of all that it could. */
+/** Selects among the machines or Pods that a fault can affect. */
 export interface Target extends Omit<TargetText, "names"> {
   readonly names?: readonly Words[]
 }
 
-/** Whether a target narrows anything down. */
+/** Whether a target has any criteria. */
 export const isGiven = ({ names, selector, zones, count, percent }: Target | TargetText = {}): boolean =>
   [names, selector, zones, count, percent].some((field) => field !== undefined)
 
@@ -91,7 +91,7 @@ function readDeed(
       `${path}.delete`,
     )
   if (kubectl !== undefined) return line(reader, kubectl, `${path}.kubectl`)
-  // What a shell reads between braces is its own.
+  // The command is not a template: braces in it belong to the shell.
   if (run) {
     const node = run.node === undefined ? undefined : reader.words(run.node, `${path}.run.node`)
     return { ...run, type: "line", line: { text: () => run.line, uses: new Set() }, shell: run.shell ?? "", node }
@@ -102,7 +102,7 @@ function readDeed(
   return { type: "pause" }
 }
 
-/** What the traffic client is told of users. */
+/** Converts a script's traffic entry to an input for the traffic generator. */
 export function inputOf({
   name: id,
   to,
@@ -135,5 +135,5 @@ const line = (reader: Reader, words: string, path: string): Act => ({
 
 const inNamespace = (namespace: string | undefined): string => (namespace === undefined ? "" : ` -n ${namespace}`)
 
-/** Within single quotes a shell takes everything as it is, but for these. */
+/** Single quotes are the only characters to escape inside a single-quoted shell string. */
 const quotedForShell = (value: JsonObject): string => JSON.stringify(value).replaceAll("'", String.raw`'\''`)

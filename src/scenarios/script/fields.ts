@@ -27,7 +27,7 @@ const mapping = scalar<JsonObject>(
   "a mapping",
 )
 
-/** A file beside the scenario, by its name; or the same with its text. */
+/** A file in the scenario's folder: its name and, once inlined, its text. */
 export interface Manifest {
   readonly name: string
   readonly text?: string
@@ -53,10 +53,10 @@ const object = described(
 )
 const namespace = optional(name)
 
-/** A line as it is typed at the laptop. All that a play types lies in one shell, unless it names others. */
+/** A shell command. All commands of a scenario share one shell, unless they name another. */
 export interface Typed {
   readonly line: string
-  /** All that it reads. */
+  /** The command's complete standard input. */
   readonly stdin?: string
   readonly shell?: string
   readonly node?: string
@@ -76,7 +76,7 @@ const typed: Shape<Typed> = either(
 const service = described("A Service: svc/web, or its name", text({ max: 300 }))
 const path = text({ max: 200 })
 
-/** With `to` they begin; without it those of that name send so many from now on, and 0 ends them. */
+/** With `to`, starts a traffic flow. Without it, changes the rate of the named flow; a rate of 0 stops it. */
 const users = record({
   name,
   to: optional(service),
@@ -165,10 +165,10 @@ const task = record({
   solution: optional(described("The commands of a model solution", list(typed, { max: 20 }))),
 })
 
-/** What somebody does in a scenario who knows how: cues that are played with its own. */
+/** The schema of a solution file: timeline steps that run together with the scenario's own. */
 export const solutionShape = record({ timeline: list(cue, { min: 1, max: 100 }) })
 
-/** What a script says: a scenario's `spec` without its cluster and seed. */
+/** The fields of a script: a scenario's `spec` without its cluster and seed. */
 export const scriptFields = {
   title: optional(text({ max: 200 })),
   description: optional(text({ max: 5_000 })),
@@ -197,7 +197,7 @@ export const scriptFields = {
   stopWhen: optional(list(record({ when: expression, verdict: oneOf("Passed", "Failed") }), { max: 20 })),
 }
 
-/** What is played, as it is written and as it is recorded. `lesson`: the one that it belongs to. */
+/** The schema of a script, as it is written and recorded. `lesson` is the id of the lesson that it belongs to. */
 export const script = record({ ...scriptFields, lesson: optional(name) })
 
 export type Script = Shaped<typeof script>

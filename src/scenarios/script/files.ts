@@ -1,9 +1,9 @@
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 
-/** The text of a file beside the scenario, by its name. */
+/** Returns the text of a file in the scenario's folder. */
 export type Files = (name: string) => string | undefined
 
-/** A script with the texts of the files that it names in it. One that is not there stays a name. */
+/** Inlines the files that a script references. A missing file stays a name. */
 export function withFiles(script: JsonObject, files: Files): JsonObject {
   const put = (manifest: Json): Json => {
     const text = typeof manifest === "string" ? files(manifest) : undefined

@@ -5,10 +5,10 @@ export interface Goal {
   readonly name: string
   readonly mode: "Eventually" | "Always" | "Never" | "AtEnd"
   readonly expect: Condition
-  /** As it is written: what a learner is told of it where no text says more. */
+  /** The condition's source, which is shown to the learner if there is no other description. */
   readonly text: string
   readonly within: Micros | undefined
-  /** A cue or a mark; from the play's beginning without one. */
+  /** The step or mark at which the goal opens; the start of the scenario if undefined. */
   readonly since: string | undefined
   readonly stable: Micros
   readonly points: number

@@ -11,7 +11,7 @@ import type { Goal } from "./goal.ts"
 import { Reader, type Condition } from "./reader.ts"
 import { readTaskList, type TaskList } from "./tasks.ts"
 
-/** What is played, ready to be played: all expressions are known to be right. */
+/** A parsed scenario script, ready to run. All its expressions are compiled and valid. */
 export interface Play {
   readonly title: string
   readonly description: string
@@ -28,13 +28,13 @@ export interface Play {
   /** The timeline runs before this is true, but the scenario is shown as being prepared. */
   readonly openWhen: Condition | undefined
   readonly stops: readonly { readonly when: Condition; readonly verdict: "Passed" | "Failed" }[]
-  /** What can be asked while it is played. */
+  /** The variables and functions available to its expressions. */
   readonly vocabulary: Vocabulary<Scene>
-  /** So much may be done to find out one condition: all of them are looked at ten times a second. */
+  /** The CEL cost limit for one condition. All conditions are evaluated ten times a second. */
   readonly fuel: number
 }
 
-/** A name that expressions use: given, or drawn from a list when the play begins. */
+/** A variable for expressions: either a fixed value, or one picked at random from a list when the run starts. */
 export type Param = { readonly name: string; readonly type: Type } & (
   | { readonly value: Json }
   | { readonly pick: Condition }
@@ -57,10 +57,10 @@ export interface Hint {
 
 type Read = { readonly play: Play } | { readonly problems: readonly Problem[] }
 
-/** Scripts are frozen, and read once. */
+/** A frozen script is parsed only once. */
 const readFrozen = derived<JsonObject, Read>(readAnew)
 
-/** Reads a script; or tells all that is wrong with it, by the names of its fields. */
+/** Parses a script, or returns all its problems with their field paths. */
 export function readPlay(script: Json): Read {
   return isObject(script) && Object.isFrozen(script) ? readFrozen(script) : readAnew(script)
 }
@@ -124,7 +124,7 @@ function playOf(reader: Reader, text: Script): Play {
   return { ...play, fuel: Math.min(fuelMax, turnFuel / Math.max(1, reader.conditions)) }
 }
 
-/** So much may be done each time that a play looks at its stage. */
+/** The total CEL cost limit for one tick of the scenario runner. */
 const turnFuelMax = 1_000_000
 /** The checks of tasks run for a few seconds only, so they may cost more. */
 const gradingFuelMax = 4_000_000
@@ -136,7 +136,7 @@ function unique(reader: Reader, field: string, names: readonly string[]): void {
   })
 }
 
-/** Each may use those before it. */
+/** Each parameter may refer to the earlier ones. */
 function readParams(reader: Reader, { params = {} }: Script, moments: readonly string[]): readonly Param[] {
   const types: Record<string, Type> = {}
   reader.know(types, moments)

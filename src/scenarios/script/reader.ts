@@ -11,14 +11,14 @@ import type { Manifest } from "./fields.ts"
 export type Condition = Expression<Scene> & { readonly path: string }
 export type Words = Template<Scene>
 
-/** Reads the parts of a script that the shapes of its fields can't judge, and keeps what is wrong with them. */
+/** Validates the parts of a script that its schema cannot, and collects the problems. */
 export class Reader {
   readonly problems: Problem[] = []
-  /** Conditions so far. */
+  /** The number of conditions read so far. */
   conditions = 0
   vocabulary = vocabularyOf({}, [])
 
-  /** From here on expressions may use these names. */
+  /** Declares the names that later expressions may use. */
   know(params: Readonly<Record<string, Type>>, moments: readonly string[]): void {
     this.vocabulary = vocabularyOf(params, moments)
   }
@@ -27,7 +27,7 @@ export class Reader {
     this.problems.push({ path, message })
   }
 
-  /** An expression that is true or false. */
+  /** Compiles a boolean expression. */
   condition(text: string, path: string): Condition {
     this.conditions++
     return this.expression(text, path, "bool")
@@ -52,7 +52,7 @@ export class Reader {
     return { text: () => "", uses: new Set() }
   }
 
-  /** Files have been put into a script before it is played. */
+  /** Files are inlined before a script is read, so a manifest without text is missing. */
   manifest({ name, text }: Manifest, path: string): Required<Manifest> {
     if (text === undefined) this.problem(path, `there is no file ${name}`)
     return { name, text: text ?? "" }

@@ -1,7 +1,7 @@
 import { placeAt } from "../../api/yaml-places.ts"
 import { readDocuments, type YamlProblem } from "../../api/yaml.ts"
 
-/** What copying from a web page or a chat does to YAML. The parser's own errors do not name these causes. */
+/** YAML errors caused by copying from a web page or a chat. The parser's own messages do not name these causes. */
 const mistakes: readonly { readonly pattern: RegExp; readonly repair: string; readonly message: string }[] = [
   { pattern: /^```.*/gm, repair: "", message: "remove the lines of the Markdown code fence (```)" },
   {
