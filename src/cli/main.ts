@@ -1,4 +1,4 @@
-import packageFile from "../../package.json" with { type: "json" }
+import { orreryVersion } from "../base/orrery-version.ts"
 import { provideQuickJs } from "../operator/sandbox/binary.ts"
 import type { Command } from "./command.ts"
 import { reportingErrors } from "./errors.ts"
@@ -27,7 +27,7 @@ void main(process.argv.slice(2)).then((code) => (process.exitCode = code))
 
 async function main(args: readonly string[]): Promise<number> {
   const [name = "start", ...rest] = args
-  if (name === "--version" || name === "-v") return print(packageFile.version)
+  if (name === "--version" || name === "-v") return print(orreryVersion)
   if (name === "help" && rest.length > 0) return main([...rest, "--help"])
   if (name === "help" || isHelpFlag(name)) return print(await usage())
   if (name.startsWith("-")) return main(["start", ...args])

@@ -21,6 +21,8 @@ export interface ResultAnswer {
 export interface ExamResult {
   readonly kind: "ExamResult"
   readonly version: 1
+  /** The version of Orrery that wrote the file. Absent in files of 0.1.0. */
+  readonly orreryVersion?: string
   readonly student: string
   readonly scenario: { readonly title: string; readonly hash: string }
   /** The score that the student saw. */
@@ -31,10 +33,31 @@ export interface ExamResult {
 /** The text of a result, a recording or a link; or why the file could not be read. */
 export type Submission = { readonly file: string } & ({ readonly text: string } | { readonly error: string })
 
+/** A built-in drill or exam as a release of Orrery had it. */
+export interface ReleasedScenario {
+  readonly release: string
+  readonly scenario: Scenario
+}
+
+/** The versions of one built-in drill or exam. */
+export interface ScenarioArchive {
+  /** Identifies the version that ships now. */
+  readonly current: { readonly hash: string; readonly seed: number }
+  readonly released: readonly ReleasedScenario[]
+}
+
+/** Where a site lists the names of the built-in scenarios. */
+export const archiveIndexPath = "scenario-archive.js"
+
+/** Where a site keeps the {@link ScenarioArchive} of a built-in scenario. */
+export const archivePath = (name: string): string => `scenario-archive/${name}.js`
+
 /** Asks a worker for one {@link Grade}. It needs no open cluster. */
 export interface GradeRequest {
   readonly type: "grade"
   readonly scenario: Scenario
+  /** That of the built-in scenario with the same name, if there is one. */
+  readonly archive?: ScenarioArchive | undefined
   readonly submission: Submission
 }
 
@@ -59,6 +82,8 @@ export interface GradedRun {
   readonly hintCost: number
   readonly forbidden: readonly ForbiddenAction[]
   readonly warnings: readonly string[]
+  /** The release whose version of a built-in scenario was used, if that is not the instructor's version. */
+  readonly scenarioRelease?: string
   /** The student's own recording with exam mode off, for the instructor to open. */
   readonly run: Saved
 }

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs"
 import { join } from "node:path"
 import { bundlePath, catalogPath, contentOf, isContentFile, isIgnored } from "../lessons/content.ts"
-import type { Catalog, Files, Library } from "../lessons/contract.ts"
+import type { Files, Library } from "../lessons/contract.ts"
 import { readShelf } from "../lessons/read/shelf.ts"
 import { withFiles, type SiteFiles } from "./site-files.ts"
 
@@ -43,5 +43,5 @@ export const withCourse = (site: SiteFiles, library: Library): SiteFiles =>
   withFiles(new Map([...site].filter(([path]) => !path.startsWith("course/"))), courseFiles(library))
 
 /** Data as a classic script, the only kind of file that a sandboxed frame can read from a server without CORS. */
-const dataScript = (data: Catalog | Files): Buffer =>
+export const dataScript = (data: object): Buffer =>
   Buffer.from(`document.currentScript.dataset.json = ${JSON.stringify(JSON.stringify(data))}\n`)

@@ -24,8 +24,9 @@ export function readSite(directory: string): SiteFiles {
 export const integrityOf = (content: Buffer): string =>
   `sha256-${createHash("sha256").update(content).digest("base64")}`
 
-/** Whether the service worker caches this file for offline use. */
-export const isCachedOffline = (path: string): boolean => !/sandboxed|^sw\.js|\.d\.ts$|\.png$/.test(path)
+/** Whether the service worker caches this file for offline use, which it does on the first visit. */
+export const isCachedOffline = (path: string): boolean =>
+  !/sandboxed|^sw\.js|^scenario-archive\/|\.d\.ts$|\.png$/.test(path)
 
 /** The files that the service worker caches, with their hashes. */
 export interface OfflineManifest {

@@ -5,6 +5,7 @@ import { join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build, type Plugin } from "vite"
 import { offlineManifestLine, offlineManifestOf, readSite, type OfflineManifest, type SiteFiles } from "./site-files.ts"
+import type * as SiteArchive from "./site-archive.ts"
 import type * as SiteCourse from "./site-course.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
@@ -22,8 +23,9 @@ export function site(): Plugin {
       // Vite lists the licenses of bundled code, but not of assets.
       write("quickjs-license.txt", read("node_modules/quickjs-wasi/LICENSE"))
       write("scorm.js", await classic(join(root, "src/embed/scorm.ts")))
-      mkdirSync(join(folder, "course"), { recursive: true })
-      for (const [path, content] of await builtinCourse()) write(path, String(content))
+      for (const name of ["course", "scenario-archive"]) mkdirSync(join(folder, name), { recursive: true })
+      for (const [path, content] of [...(await builtinCourse()), ...(await scenarioArchive())])
+        write(path, String(content))
       await writeSandboxed(folder, write)
       const { version, files } = offlineManifestOf(readSite(folder))
       write("sw.js", await serviceWorkerFor(version, files))
@@ -38,6 +40,13 @@ export function site(): Plugin {
             next,
           ),
       )
+      middlewares.use(({ url = "" }, response, next) => {
+        if (!/^\/scenario-archive\b.*\.js$/.test(url)) return next()
+        void scenarioArchive().then(
+          (files) => response.setHeader("content-type", "text/javascript").end(files.get(url.slice(1))),
+          next,
+        )
+      })
       middlewares.use(
         "/embed.js",
         (_request, response) =>
@@ -53,6 +62,12 @@ async function builtinCourse(): Promise<SiteFiles> {
     new URL("site-course.ts", import.meta.url).href
   )) as typeof SiteCourse
   return courseFiles(libraryIn(join(root, "lessons")))
+}
+
+/** Imported at run time for the same reason. */
+async function scenarioArchive(): Promise<SiteFiles> {
+  const { archiveFiles } = (await import(new URL("site-archive.ts", import.meta.url).href)) as typeof SiteArchive
+  return archiveFiles()
 }
 
 /** The script that a page embeds clusters with. */

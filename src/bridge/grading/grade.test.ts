@@ -130,7 +130,7 @@ test("names stay text in a spreadsheet", async () => {
 test("a thread that dies costs one row, and a student's second file is flagged", async () => {
   const row = await graded(honest)
   const files = ["fatal", "one", "two"].map((file) => ({ file, text: "" }))
-  const rows = await gradeAll(quiz, files, {
+  const rows = await gradeAll({ scenario: quiz }, files, {
     size: 1,
     onProgress: () => undefined,
     start: () => ({

@@ -7,28 +7,38 @@ import type { Scenario } from "../../cluster/scenario-file.ts"
 import { studentSeed } from "../../scenarios/exam.ts"
 import type { PlayView } from "../../scenarios/view.ts"
 import type { Input, Saved } from "../../sim/recording.ts"
-import type { Grade, GradedRun, Submission } from "../../protocol/grading.ts"
+import type { Grade, GradedRun, ScenarioArchive, Submission } from "../../protocol/grading.ts"
 import { replayToEnd, type Replayed } from "./replay.ts"
 import { isStart, readSubmission, scenarioHash, type Start, type Submitted } from "./result.ts"
 import { screenInputs } from "./screen.ts"
+import { versionToGrade } from "./versions.ts"
 
-/** Grades a submission by replaying its allowed inputs against the instructor's scenario. Never throws. */
-export async function grade(scenario: Scenario, submission: Submission): Promise<Grade> {
+/**
+ * Grades a submission by replaying its allowed inputs against the instructor's scenario, or against the released
+ * version of it in `archive` that the student used. Never throws.
+ */
+export async function grade(scenario: Scenario, submission: Submission, archive?: ScenarioArchive): Promise<Grade> {
   const { file } = submission
   if ("error" in submission) return { file, status: "error", error: submission.error }
   try {
     const read = await readSubmission(submission.text)
-    return read.ok ? { file, ...gradeRun(scenario, read.value) } : { file, status: "error", error: read.error }
+    return read.ok ? { file, ...gradeRun(scenario, archive, read.value) } : { file, status: "error", error: read.error }
   } catch (error) {
     return { file, status: "error", error: error instanceof Error ? error.message : String(error) }
   }
 }
 
-function gradeRun(scenario: Scenario, submitted: Submitted): Omit<GradedRun, "file"> {
+function gradeRun(
+  given: Scenario,
+  archive: ScenarioArchive | undefined,
+  submitted: Submitted,
+): Omit<GradedRun, "file"> {
   const saved = writeSaved(submitted.saved)
   const recorded = inputsOf(saved, saved.branch)
   const start = recorded.find(isStart)
   if (!start) throw new Error("no scenario was started in this recording")
+  const hash = scenarioHash(submitted.saved.topology, start.body.script)
+  const { scenario, release } = versionToGrade(given, archive, hash, start.body)
   const { student } = start.body
   const seed = student === undefined ? (start.body.seed ?? 0) : studentSeed(student, scenario.seed)
   const warnings = checkIdentity(scenario, submitted, start.body, seed)
@@ -52,6 +62,7 @@ function gradeRun(scenario: Scenario, submitted: Submitted): Omit<GradedRun, "fi
     ...score(final, inputs),
     forbidden,
     warnings,
+    ...(release === undefined ? {} : { scenarioRelease: release }),
     run: withoutExamMode(saved),
   }
 }

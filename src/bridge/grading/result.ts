@@ -2,6 +2,7 @@ import { sha256 } from "@noble/hashes/sha2.js"
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js"
 import { textAt } from "../../base/json-path.ts"
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
+import { orreryVersion } from "../../base/orrery-version.ts"
 import { refusal, success, type Result } from "../../base/result.ts"
 import { parseSaved } from "../../cluster/recording/read.ts"
 import { writeSaved } from "../../cluster/recording/write.ts"
@@ -31,6 +32,7 @@ export function scenarioHash(topology: Topology | JsonObject, script: JsonObject
 export const writeResult = (saved: Saved, { student = "", script }: Start, points: number): ExamResult => ({
   kind: "ExamResult",
   version: 1,
+  orreryVersion,
   student,
   scenario: { title: textAt(script, "title"), hash: scenarioHash(saved.topology, script) },
   points,

@@ -1,7 +1,7 @@
 // Shared by the page and the CLI, so it imports nothing of the engine.
 import { formatDuration } from "../../base/duration.ts"
 import { seconds } from "../../base/time.ts"
-import type { Grade, GradedGoal, GradeRequest, Submission } from "../../protocol/grading.ts"
+import type { Grade, GradedGoal, GradedRun, GradeRequest, Submission } from "../../protocol/grading.ts"
 
 /** A thread that grades one submission at a time. `grade` rejects if the thread dies. */
 export interface Grader {
@@ -17,7 +17,7 @@ interface Pool {
 
 /** Grades submissions in parallel and returns the rows in the same order. A thread that dies costs only its own row. */
 export async function gradeAll(
-  scenario: GradeRequest["scenario"],
+  against: Pick<GradeRequest, "scenario" | "archive">,
   submissions: readonly Submission[],
   { size, start, onProgress }: Pool,
 ): Promise<readonly Grade[]> {
@@ -29,7 +29,7 @@ export async function gradeAll(
     for (const [index, submission] of queue) {
       try {
         grader ??= start()
-        grades[index] = await grader.grade({ type: "grade", scenario, submission })
+        grades[index] = await grader.grade({ type: "grade", ...against, submission })
       } catch (error) {
         grades[index] = { file: submission.file, status: "error", error: `the replay stopped: ${String(error)}` }
         grader?.close()
@@ -45,8 +45,10 @@ export async function gradeAll(
 
 function flagDuplicate(grade: Grade, all: readonly Grade[]): Grade {
   if (grade.status === "error" || grade.student === "") return grade
-  // The seed identifies a name in any spelling.
-  const other = all.find((each) => each !== grade && each.status !== "error" && each.seed === grade.seed)
+  // The seed identifies a name in any spelling, but may differ between versions of a scenario.
+  const other = all.find(
+    (each) => each !== grade && each.status !== "error" && (each.seed === grade.seed || each.student === grade.student),
+  )
   if (!other) return grade
   return { ...grade, status: "flagged", warnings: [...grade.warnings, `${other.file} has the same student`] }
 }
@@ -57,12 +59,21 @@ export function notesOf(grade: Grade): readonly string[] {
   const actions = grade.forbidden.map(
     ({ description, atSeconds }) => `the student ${description} (at ${formatDuration(seconds(atSeconds))})`,
   )
-  return [...actions, ...grade.warnings]
+  const version =
+    grade.scenarioRelease === undefined
+      ? []
+      : [`graded against the earlier version of this scenario from Orrery ${grade.scenarioRelease}`]
+  return [...actions, ...grade.warnings, ...version]
 }
 
-/** The goals that are the columns of a sheet. */
-export const goalColumns = (grades: readonly Grade[]): readonly Pick<GradedGoal, "name" | "pointsMax">[] =>
-  grades.find((grade) => grade.status !== "error")?.goals ?? []
+/** The names of the goals that are the columns of a sheet. Versions of a scenario may have different goals. */
+export const goalColumns = (grades: readonly Grade[]): readonly string[] => [
+  ...new Set(grades.flatMap((grade) => (grade.status === "error" ? [] : grade.goals.map(({ name }) => name)))),
+]
+
+/** A row's goal for each column; undefined where its version of the scenario has no such goal. */
+export const goalCells = ({ goals }: GradedRun, columns: readonly string[]): readonly (GradedGoal | undefined)[] =>
+  columns.map((column) => goals.find(({ name }) => name === column))
 
 /** The sheet as JSON, without the recordings. */
 export const sheetJson = (scenario: string, grades: readonly Grade[]): string =>
@@ -70,12 +81,13 @@ export const sheetJson = (scenario: string, grades: readonly Grade[]): string =>
 
 /** The sheet as CSV. A file that could not be graded has empty cells, not zeros. */
 export function sheetCsv(grades: readonly Grade[]): string {
-  const goals = goalColumns(grades).map(({ name }) => `goal:${name}`)
+  const columns = goalColumns(grades)
+  const goals = columns.map((name) => `goal:${name}`)
   const scores = ["verdict", "points", "pointsMax", ...goals, "seconds", "hints", "hintCost", "forbidden", "seed"]
   const rows = grades.map((grade) => {
     const notes = notesOf(grade).join("; ")
     if (grade.status === "error") return ["", grade.file, grade.status, ...scores.map(() => ""), notes]
-    const points = [grade.points, grade.pointsMax, ...grade.goals.map((goal) => goal.points)]
+    const points = [grade.points, grade.pointsMax, ...goalCells(grade, columns).map((goal) => goal?.points ?? "")]
     const details = [grade.seconds, grade.hints, grade.hintCost, grade.forbidden.length, grade.seed]
     return [grade.student, grade.file, grade.status, grade.verdict, ...points, ...details, notes]
   })

@@ -84,7 +84,8 @@ function runManifestTest({ manifest, seeds }: ManifestTestRequest): void {
 self.onmessage = ({ data }: MessageEvent<Order | NodesOrder | Ping | GradeRequest | ManifestTestRequest>) => {
   if ("port" in data) serveNodes(data)
   else if (data.type === "ping") answerPing(data)
-  else if (data.type === "grade") void grade(data.scenario, data.submission).then((row) => self.postMessage(row))
+  else if (data.type === "grade")
+    void grade(data.scenario, data.submission, data.archive).then((row) => self.postMessage(row))
   else if (data.type === "test-manifest") runManifestTest(data)
   else desk.take(data)
 }

@@ -3,9 +3,18 @@ import { availableParallelism } from "node:os"
 import { join } from "node:path"
 import { formatDuration } from "../../base/duration.ts"
 import { seconds } from "../../base/time.ts"
-import { goalColumns, gradeAll, notesOf, printable, sheetCsv, sheetJson } from "../../bridge/grading/sheet.ts"
+import {
+  goalCells,
+  goalColumns,
+  gradeAll,
+  notesOf,
+  printable,
+  sheetCsv,
+  sheetJson,
+} from "../../bridge/grading/sheet.ts"
 import type { Grade, Submission } from "../../protocol/grading.ts"
 import type { Scenario } from "../../cluster/scenario-file.ts"
+import { archiveOf, builtinScenarios } from "../../tools/scenario-archive.ts"
 import { CliError } from "../errors.ts"
 import { readFileAt } from "../kubectl/files.ts"
 import { isLink } from "../recorded.ts"
@@ -18,7 +27,8 @@ export async function gradeFiles(
   format: "table" | "csv" | "json",
 ): Promise<number> {
   const submissions = sources.flatMap(expandFolder).map(readSource)
-  const grades = await gradeAll(scenario, submissions, {
+  const [archive] = builtinScenarios(scenario.name).map(archiveOf)
+  const grades = await gradeAll({ scenario, archive }, submissions, {
     size: availableParallelism(),
     start: startThread,
     onProgress(done) {
@@ -48,22 +58,23 @@ function readSource(source: string, index: number): Submission {
 }
 
 function table(grades: readonly Grade[]): string {
-  const goals = goalColumns(grades).map(({ name }) => name.toUpperCase())
+  const columns = goalColumns(grades)
+  const goals = columns.map((name) => name.toUpperCase())
   const header = ["STUDENT", "FILE", "STATUS", "POINTS", ...goals, "TIME", "HINTS", "FORBIDDEN"]
-  const rows = [header, ...grades.map(cellsOf)]
+  const rows = [header, ...grades.map((grade) => cellsOf(grade, columns))]
   const widths = header.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)))
   const lines = rows.map((row) => row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join("   "))
   const notes = grades.flatMap((grade) => notesOf(grade).map((note) => `${grade.file}: ${note}`))
   return [...lines, ...(notes.length > 0 ? ["", ...notes] : [])].map((line) => printable(line).trimEnd()).join("\n")
 }
 
-function cellsOf(grade: Grade): readonly string[] {
+function cellsOf(grade: Grade, columns: readonly string[]): readonly string[] {
   if (grade.status === "error") return ["<none>", grade.file, grade.status]
   return [
     grade.student || "<none>",
     grade.file,
     grade.status,
-    ...[grade, ...grade.goals].map(({ points, pointsMax }) => `${points}/${pointsMax}`),
+    ...[grade, ...goalCells(grade, columns)].map((score) => (score ? `${score.points}/${score.pointsMax}` : "<none>")),
     formatDuration(seconds(grade.seconds)),
     String(grade.hints),
     String(grade.forbidden.length),

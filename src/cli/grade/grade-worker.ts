@@ -6,6 +6,6 @@ import { provideQuickJs } from "../../operator/sandbox/binary.ts"
 import { readQuickJs } from "../quickjs.ts"
 
 provideQuickJs(readQuickJs)
-parentPort?.on("message", ({ scenario, submission }: GradeRequest) => {
-  void grade(scenario, submission).then((result) => parentPort?.postMessage(result))
+parentPort?.on("message", ({ scenario, submission, archive }: GradeRequest) => {
+  void grade(scenario, submission, archive).then((result) => parentPort?.postMessage(result))
 })

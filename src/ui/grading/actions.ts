@@ -11,6 +11,7 @@ import { openText } from "../keep/keeper.ts"
 import { closeLesson } from "../lesson/teacher.ts"
 import { playbook } from "../scenario/playbook.ts"
 import { showTab } from "../state/settings.ts"
+import { loadArchive } from "./archive.ts"
 import { grading, openGrading } from "./store.ts"
 
 const bytesMax = 50_000_000
@@ -105,12 +106,17 @@ async function regrade(): Promise<void> {
   pace(false, 1)
   grading.setState({ done: 0 })
   const sorted = submissions.toSorted((a, b) => a.file.localeCompare(b.file))
-  const grades = await gradeAll(scenario, sorted, {
+  const { archive, failed } = await loadArchive(scenario.name).then(
+    (loaded) => ({ archive: loaded, failed: false }),
+    () => ({ archive: undefined, failed: true }),
+  )
+  const grades = await gradeAll({ scenario, archive }, sorted, {
     size: navigator.hardwareConcurrency,
     start: startGrader,
     onProgress: (done) => grading.setState({ done }),
   })
-  grading.setState({ grades, done: undefined })
+  const mayNeedArchive = failed && grades.some(({ status }) => status === "flagged")
+  grading.setState({ grades, done: undefined, problems: mayNeedArchive ? [sayText("grading>noArchive")] : [] })
 }
 
 function startGrader(): Grader {

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import { goalColumns, notesOf } from "../../bridge/grading/sheet.ts"
+import { goalCells, goalColumns, notesOf } from "../../bridge/grading/sheet.ts"
 import type { Grade } from "../../protocol/grading.ts"
 import { Act } from "../lesson/card.tsx"
 import { titleOf } from "../scenario/front.tsx"
@@ -10,8 +10,8 @@ import { openRun } from "./actions.ts"
 /** One row per file, and one column per goal. */
 export function GradeTable({ grades }: { readonly grades: readonly Grade[] }): ReactNode {
   const t = useText()
-  const goals = goalColumns(grades).map(({ name }) => titleOf(name))
-  const scores = [t("grading>points"), ...goals, t("grading>time"), t("grading>hints")]
+  const goals = goalColumns(grades)
+  const scores = [t("grading>points"), ...goals.map((name) => titleOf(name)), t("grading>time"), t("grading>hints")]
   return (
     <div className="min-h-24 overflow-auto">
       <table className="w-full text-left text-small tabular-nums [&_:is(td,th)]:px-2 [&_:is(td,th)]:py-1.5">
@@ -26,7 +26,7 @@ export function GradeTable({ grades }: { readonly grades: readonly Grade[] }): R
         </thead>
         <tbody>
           {grades.map((grade, row) => (
-            <Row key={row} grade={grade} scoreColumns={scores.length} />
+            <Row key={row} grade={grade} goals={goals} scoreColumns={scores.length} />
           ))}
         </tbody>
       </table>
@@ -34,7 +34,13 @@ export function GradeTable({ grades }: { readonly grades: readonly Grade[] }): R
   )
 }
 
-function Row({ grade, scoreColumns }: { readonly grade: Grade; readonly scoreColumns: number }): ReactNode {
+interface RowProps {
+  readonly grade: Grade
+  readonly goals: readonly string[]
+  readonly scoreColumns: number
+}
+
+function Row({ grade, goals, scoreColumns }: RowProps): ReactNode {
   const t = useText()
   const run = grade.status === "error" ? undefined : grade
   return (
@@ -46,8 +52,8 @@ function Row({ grade, scoreColumns }: { readonly grade: Grade; readonly scoreCol
       {run ? (
         <>
           <td className="font-semibold">{`${run.points}/${run.pointsMax}`}</td>
-          {run.goals.map(({ name, points, pointsMax }) => (
-            <td key={name}>{`${points}/${pointsMax}`}</td>
+          {goalCells(run, goals).map((goal, column) => (
+            <td key={column}>{goal ? `${goal.points}/${goal.pointsMax}` : "–"}</td>
           ))}
           <td className="whitespace-nowrap">{spanText(t, run.seconds * 1e6)}</td>
           <td>{run.hintCost > 0 ? `${run.hints} (−${run.hintCost})` : run.hints}</td>

@@ -1,5 +1,6 @@
 import { Box, MoveRight, Unplug, X } from "lucide-react"
 import type { ReactNode } from "react"
+import { orreryVersion } from "../../base/orrery-version.ts"
 import { machineWords } from "../diagram/machine-words.ts"
 import { diagramKeys, keyOf, offeredActions, pageActions } from "../palette/of-page.ts"
 import { useText } from "../text.ts"
@@ -28,6 +29,7 @@ export function Help() {
   return (
     <Window
       title={t("help>title")}
+      about={t("help>version", { version: orreryVersion })}
       className="grid w-[min(760px,calc(100vw-24px))] overflow-y-auto"
       testId="help-dialog"
       close={close}

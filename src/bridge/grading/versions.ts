@@ -1,0 +1,32 @@
+import type { Scenario } from "../../cluster/scenario-file.ts"
+import { studentSeed } from "../../scenarios/exam.ts"
+import type { ScenarioArchive } from "../../protocol/grading.ts"
+import { scenarioHash, type Start } from "./result.ts"
+
+/** A scenario to grade against. `release` is set if it comes from the archive. */
+export interface Version {
+  readonly scenario: Scenario
+  readonly release?: string
+}
+
+const hashOf = ({ topology, script }: Scenario): string => scenarioHash(topology, script)
+
+/**
+ * The version of the instructor's scenario that a run was recorded with, or that scenario itself if none matches.
+ * The recorded hash only selects among trusted copies. The archive applies only to an unchanged built-in scenario:
+ * otherwise a student could hand in the built-in drill from which the instructor derived an exam.
+ */
+export function versionToGrade(
+  given: Scenario,
+  archive: ScenarioArchive | undefined,
+  recordedHash: string,
+  { student, seed }: Start,
+): Version {
+  const own: Version = { scenario: given }
+  if (archive?.current.hash !== hashOf(given) || archive.current.seed !== given.seed) return own
+  const matching = [own, ...archive.released].filter(({ scenario }) => hashOf(scenario) === recordedHash)
+  // The hash does not cover the scenario's seed.
+  const hasSeed = ({ scenario }: Version): boolean =>
+    student !== undefined && studentSeed(student, scenario.seed) === seed
+  return matching.find(hasSeed) ?? matching[0] ?? own
+}
