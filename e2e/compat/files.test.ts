@@ -1,23 +1,8 @@
-import { afterEach, expect, test, vi } from "vitest"
-import type { Command } from "../../src/cli/command.ts"
+import { expect, test } from "vitest"
 import { lessonCommand } from "../../src/cli/commands/lesson.ts"
 import { scenarioCommand } from "../../src/cli/commands/scenario.ts"
+import { fieldsOf, run } from "./cli-output.ts"
 import { fixture, fixturePath } from "./fixtures.ts"
-
-afterEach(() => void vi.restoreAllMocks())
-
-async function run(command: Command, ...words: string[]): Promise<{ code: number; output: string }> {
-  const lines: string[] = []
-  vi.spyOn(console, "log").mockImplementation((line: string) => void lines.push(line))
-  return { code: await command.run(words), output: lines.join("\n") }
-}
-
-/** The path and type of every field, with the values that make up the verdict. */
-function fieldsOf(value: unknown, path = ""): readonly string[] {
-  if (typeof value === "object" && value !== null)
-    return Object.entries(value).flatMap(([key, field]) => fieldsOf(field, `${path}.${key}`))
-  return [`${path}: ${/\.(verdict|state|name|points|pointsMax)$/.test(path) ? String(value) : typeof value}`]
-}
 
 test("a lesson folder with every directive passes its check", async () => {
   const { code, output } = await run(lessonCommand, "check", fixturePath("lesson"), "--seeds", "1")

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs"
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { differencesOf, testRecordings } from "./check-corpus.ts"
+import { testGrading } from "./check-grading.ts"
 import { corrections, pathOf, recordings } from "./files.ts"
 
 const ofKind = (kind: string): string[] => recordings.filter((name) => name.includes(`/${kind}/`))
@@ -10,7 +11,8 @@ const ofKind = (kind: string): string[] => recordings.filter((name) => name.incl
 const sample = (names: string[], size: number): string[] =>
   fc.sample(fc.noBias(fc.subarray(names, { minLength: size, maxLength: size })), 1).flat()
 
-testRecordings([...sample(ofKind("lessons"), 5), ...sample(ofKind("drills"), 3), ...sample(ofKind("exams"), 1)])
+testRecordings([...sample(ofKind("lessons"), 4), ...sample(ofKind("drills"), 2), ...sample(ofKind("exams"), 1)])
+testGrading(sample(ofKind("drills"), 1))
 
 test("the corpus has every lesson, drill and exam of 5dc9d231", () => {
   const count = (kind: string): number =>

@@ -1,0 +1,25 @@
+import { vi } from "vitest"
+import type { Command } from "../../src/cli/command.ts"
+
+/** Runs a command of the CLI in this process, and returns its exit code and standard output. */
+export async function run(command: Command, ...words: string[]): Promise<{ code: number; output: string }> {
+  const lines: string[] = []
+  const log = vi.spyOn(console, "log").mockImplementation((line: string) => void lines.push(line))
+  try {
+    return { code: await command.run(words), output: lines.join("\n") }
+  } finally {
+    log.mockRestore()
+  }
+}
+
+const fixedValues = /\.(verdict|state|status|passed|name|student|scenario|points|pointsMax|hints|hintCost)$/
+
+/** The path and type of every field, with the values that make up the verdict. */
+export function fieldsOf(value: unknown, path = ""): readonly string[] {
+  if (typeof value !== "object" || value === null)
+    return [`${path}: ${fixedValues.test(path) ? JSON.stringify(value) : typeof value}`]
+  return [
+    `${path}: ${Array.isArray(value) ? "array" : "object"}`,
+    ...Object.entries(value).flatMap(([key, field]) => fieldsOf(field, `${path}.${key}`)),
+  ]
+}
