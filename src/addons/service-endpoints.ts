@@ -2,7 +2,10 @@ import { keyOf } from "../api/meta.ts"
 import { serviceOf } from "./coredns/records.ts"
 import { portsOf, servingOf, type Endpoint, type EndpointSlice, type Service } from "./kube-proxy/services.ts"
 
-/** Where a proxy that bypasses the cluster IP sends requests for a port's number or name; undefined if there is no such port. */
+/**
+ * The endpoints of a Service port (number or name), for proxies that bypass the cluster IP. Undefined if there is no
+ * such port.
+ */
 export function endpointsOf(
   service: Service,
   slices: readonly EndpointSlice[],
@@ -11,7 +14,7 @@ export function endpointsOf(
   const wanted = service.spec?.ports?.find((each) => each.port === port || each.name === port)
   if (!wanted) return undefined
   const own = slices.filter((slice) => serviceOf(slice) === keyOf(service))
-  // kube-proxy skips a headless Service, but it has endpoints all the same.
+  // kube-proxy skips a headless Service, but it still has endpoints.
   const ports = portsOf({ ...service, spec: { ...service.spec, clusterIP: "0.0.0.0" } } as Service, own)
   return servingOf(ports.find((each) => each.port === wanted.port)?.endpoints ?? [])
 }

@@ -15,15 +15,15 @@ const merge = "application/merge-patch+json"
 const strategic = "application/strategic-merge-patch+json"
 const json = "application/json-patch+json"
 
-/** A response in one line: its code, and an object's name and revision or a refusal's reason and words. */
+/** Formats a response as one line: the code, then an object's name and revision or an error's reason and message. */
 function line({ status, body }: HttpResponse): string {
   const { kind, metadata, message, reason } = body as unknown as ApiObject & Status
   if (kind === "Status") return `${status} ${reason ?? ""} ${message ?? ""}`.trim()
   return `${status} ${kind as string} ${metadata.name ?? ""} rv=${metadata.resourceVersion}`
 }
 
-describe("a server that starts", () => {
-  it("makes its namespaces and its Lease, in the order of a real one", () => {
+describe("a starting API server", () => {
+  it("creates its namespaces and Lease in the same order as a real one", () => {
     const world = new ApiWorld()
     world.run(30)
     const lines = world.audit.map(({ at, verb, resource, namespace, name, code, revisions }) =>
@@ -50,7 +50,7 @@ describe("a server that starts", () => {
     `)
   })
 
-  it("answers for its health and version", () => {
+  it("serves its health and version endpoints", () => {
     const world = new ApiWorld()
     expect(world.ask("GET", "/readyz")).toMatchObject({ status: 200, body: "ok" })
     expect(world.ask("GET", "/version").body).toMatchObject({ gitVersion: "v1.36.3" })
@@ -60,7 +60,7 @@ describe("a server that starts", () => {
 })
 
 describe("writes", () => {
-  it("give what they stored, under the store's revision, with what the server adds", () => {
+  it("return the stored object with its etcd revision and server-set fields", () => {
     const world = new ApiWorld()
     const created = world.ask("POST", "/api/v1/nodes", node("node-1"))
     expect(created.status).toBe(201)
@@ -80,11 +80,11 @@ describe("writes", () => {
       code: 201,
       revisions: [Number((created.body as unknown as ApiObject).metadata.resourceVersion)],
     })
-    // The answer, the cache and a later reader share one object.
+    // The response, the cache and later readers share one object.
     expect(world.ask("GET", "/api/v1/nodes/node-1").body).toBe(created.body)
   })
 
-  it("say no in Kubernetes' words", () => {
+  it("fail with Kubernetes' error messages", () => {
     const world = new ApiWorld()
     const said = [
       world.ask("GET", `${leases}/a`),
@@ -134,7 +134,7 @@ describe("writes", () => {
     `)
   })
 
-  it("that change nothing write nothing", () => {
+  it("do not reach etcd if they change nothing", () => {
     const world = new ApiWorld()
     const first = world.object("POST", leases, lease("a"))
     const again = world.object("PUT", `${leases}/a`, first)
@@ -146,7 +146,7 @@ describe("writes", () => {
     ])
   })
 
-  it("of two with one resourceVersion: the second conflicts, a patch does not", () => {
+  it("conflict when two updates use the same resourceVersion, but patches do not", () => {
     const world = new ApiWorld()
     const first = world.object("POST", leases, lease("a"))
     const as = (holderIdentity: string): object => ({ ...first, spec: { holderIdentity, leaseDurationSeconds: 40 } })
@@ -167,7 +167,7 @@ describe("writes", () => {
     )
   })
 
-  it("patch by merge, by JSON and strategically", () => {
+  it("support merge, JSON and strategic merge patches", () => {
     const world = new ApiWorld()
     world.object("POST", "/api/v1/nodes", node("node-1"))
     const patched = world.object(
@@ -219,7 +219,7 @@ describe("writes", () => {
     ).toBe("422 Invalid the server rejected our request due to an error in our request")
   })
 
-  it("are read by the kind's schema: wrong types are refused, unknown fields refused, told or dropped as asked", () => {
+  it("reject wrong types, and reject, warn about or drop unknown fields depending on fieldValidation", () => {
     const world = new ApiWorld()
     const odd = { ...lease("a"), spec: { holder: "me" }, extra: 1 }
     expect(line(world.ask("POST", leases, { ...lease("a"), spec: { leaseDurationSeconds: "40" } }))).toBe(
@@ -242,7 +242,7 @@ describe("writes", () => {
     )
   })
 
-  it("generate names, and a dry run leaves nothing behind", () => {
+  it("generate names, and store nothing in a dry run", () => {
     const world = new ApiWorld()
     const named = world.object("POST", leases, { ...lease(""), metadata: { generateName: "web-" } })
     expect(named.metadata.name).toMatch(/^web-[bcdfghjklmnpqrstvwxz2456789]{5}$/)
@@ -250,7 +250,7 @@ describe("writes", () => {
     expect(world.ask("GET", `${leases}/dry`).status).toBe(404)
   })
 
-  it("that are too many at once, or too big, are refused by name", () => {
+  it("get a 429 if too many are in flight and a 413 if too large", () => {
     const world = new ApiWorld({ config: { writingMax: 2, bodyBytesMax: 1_000 } })
     const at = (world.world.now + 10) as never
     const user = { name: "system:node:a", groups: ["system:nodes"] }
@@ -266,7 +266,7 @@ describe("writes", () => {
 })
 
 describe("deletions", () => {
-  it("answer with a Status, and wait for finalizers", () => {
+  it("return a Status, and wait for finalizers", () => {
     const world = new ApiWorld()
     const { metadata } = world.object("POST", leases, lease("a"))
     expect(world.ask("DELETE", `${leases}/a`)).toMatchObject({
@@ -288,7 +288,7 @@ describe("deletions", () => {
     expect(world.ask("GET", `${leases}/b`).status).toBe(404)
   })
 
-  it("mark what the garbage collector is to do", () => {
+  it("add the garbage collector's finalizer for the propagation policy", () => {
     const world = new ApiWorld()
     for (const name of ["a", "b", "c"]) world.object("POST", leases, lease(name))
     const deletedWith = (name: string, propagationPolicy: string): ApiObject =>
@@ -298,7 +298,7 @@ describe("deletions", () => {
     expect(deletedWith("c", "Background")).toMatchObject({ kind: "Status", status: "Success" })
   })
 
-  it("close a namespace, which stays until it is finalized; nothing new gets in", () => {
+  it("leave a namespace Terminating until it is finalized, and block new objects in it", () => {
     const world = new ApiWorld()
     world.object("POST", "/api/v1/namespaces", { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } })
     const closing = world.object("DELETE", "/api/v1/namespaces/shop")
@@ -319,7 +319,7 @@ describe("deletions", () => {
     expect(world.ask("GET", "/api/v1/namespaces/shop").status).toBe(404)
   })
 
-  it("of a Pod take their time, shorten it, and write twice when forced", () => {
+  it("of a Pod have a grace period that can only be shortened, and write twice when forced", () => {
     const world = new ApiWorld()
     const pods = "/api/v1/namespaces/default/pods"
     const pod = (name: string, nodeName?: string): object => ({
@@ -355,7 +355,7 @@ describe("deletions", () => {
     expect(world.audit.at(-1)?.revisions.length).toBe(2)
   })
 
-  it("of a collection take what is selected", () => {
+  it("of a collection delete only the selected objects", () => {
     const world = new ApiWorld()
     for (const name of ["a", "b", "c"])
       world.object("POST", leases, lease(name, { labels: { keep: name === "b" ? "yes" : "no" } }))
@@ -367,7 +367,7 @@ describe("deletions", () => {
     expect(world.audit.findLast(({ verb }) => verb === "deletecollection")?.revisions.length).toBe(2)
   })
 
-  it("of a collection have no bound, and end with their client", () => {
+  it("of a collection have no size limit, and stop when the client disconnects", () => {
     const world = new ApiWorld()
     for (let i = 0; i < 300; i++)
       world.send("POST", leases, lease(`l${i}`), { at: (world.world.now + 1 + 100 * i) as never })
@@ -396,7 +396,7 @@ describe("lists", () => {
   const names = (response: HttpResponse): string[] =>
     (response.body as unknown as { items: ApiObject[] }).items.map(({ metadata }) => metadata.name)
 
-  it("select, and go on where a limit has cut them, at the revision of the first part", () => {
+  it("filter by selectors, and paginate at the revision of the first page", () => {
     const world = new ApiWorld()
     for (const name of ["a", "b", "c", "d"])
       world.object("POST", leases, lease(name, { labels: { half: name < "c" ? "1" : "2" } }))
@@ -413,7 +413,7 @@ describe("lists", () => {
     expect(names(world.ask("GET", leases))).toEqual(["a", "b", "d"])
   })
 
-  it("from a revision that is soon to come wait for it", () => {
+  it("wait for a future revision", () => {
     const world = new ApiWorld()
     const n = world.send("GET", `${leases}?resourceVersion=16`)
     world.run(0.1)
@@ -425,7 +425,7 @@ describe("lists", () => {
     expect(names(world.response(n) as HttpResponse)).toEqual(["a", "b"])
   })
 
-  it("from a revision that is still to come give up after 3 s", () => {
+  it("time out after 3 s if the requested revision does not arrive", () => {
     const world = new ApiWorld()
     const before = world.world.now
     expect(line(world.ask("GET", `${leases}?resourceVersion=1000`))).toBe(

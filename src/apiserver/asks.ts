@@ -14,18 +14,18 @@ import type { RequestStep } from "./access/steps.ts"
 import { storeFailure } from "./store-failure.ts"
 import type { WatchPlan } from "./cache/watchers.ts"
 
-/** What a request in progress may ask of its server. */
+/** A call that a request's flow yields to the API server. */
 export type Ask =
   | { readonly type: "etcd"; readonly request: StoreRequest }
-  /** The object under a key as the watch cache knows it, or null. */
+  /** Returns the object at a key in the watch cache, or null. */
   | { readonly type: "cached"; readonly key: string }
-  /** All cached objects whose key starts so, in key order. */
+  /** Returns the cached objects with this key prefix, in key order. */
   | { readonly type: "cached list"; readonly from: string }
-  /** Waits until the watch cache has reached a revision, and is filled at all. */
+  /** Waits until the watch cache is filled and has reached a revision. */
   | { readonly type: "until"; readonly revision: number }
-  /** How far the watch cache is. */
+  /** Returns the watch cache's current revision. */
   | { readonly type: "cache revision" }
-  /** How many Pods there are, and how many there may be. */
+  /** Returns the number of Pods and the limit on that number. */
   | { readonly type: "pod room" }
   /** The RBAC objects in the watch cache. */
   | { readonly type: "policy" }
@@ -37,13 +37,13 @@ export type Ask =
   | { readonly type: "metrics" }
   | { readonly type: "instant" }
   | { readonly type: "uid" }
-  /** Says why the request goes on as it does; nothing comes of it. */
+  /** Records the evidence for a decision. It does not affect the request. */
   | { readonly type: "explain"; readonly evidence: Evidence }
-  /** A lease of the store on which new events hang. */
+  /** Returns the etcd lease to attach new Events to. */
   | { readonly type: "event lease" }
-  /** Deletes each of these objects in a flow of its own; the answers come together, in this order. */
+  /** Deletes each object in a child flow, and returns all results in the same order. */
   | { readonly type: "remove all"; readonly removals: readonly Removal[] }
-  /** Sends a request on to a kubelet; the outcome is its answer, or the head of it, or why there is none. */
+  /** Forwards a request to a kubelet. Returns the response, the head of a stream, or an error. */
   | {
       readonly type: "kubelet"
       readonly address: string
@@ -52,7 +52,7 @@ export type Ask =
       readonly path: string
       readonly patience?: Micros
     }
-  /** Sends an HTTP request to a Pod; the outcome is its response, or `{ error }`. */
+  /** Sends an HTTP request to a Pod. Returns its response, or `{ error }`. */
   | {
       readonly type: "backend"
       readonly address: string
@@ -61,19 +61,19 @@ export type Ask =
       /** Set where a flow makes several calls, each with its own timeout. */
       readonly call?: { readonly id: string; readonly timeout: Micros }
     }
-  /** Reads the same of several kubelets at once; the answers come together, in this order. */
+  /** Reads one path from several kubelets in parallel, and returns all responses in the same order. */
   | { readonly type: "ask all"; readonly kubelets: readonly KubeletAddress[]; readonly path: string }
-  /** Joins the request's stream, which begins with that head, with the kubelet's. */
+  /** Sends `head` to the client, then connects the client's stream to the kubelet's. */
   | { readonly type: "join"; readonly head: HttpResponse }
   | { readonly type: "watch"; readonly plan: WatchPlan; readonly initial: readonly WatchEvent[] }
 
-/** Where a kubelet serves. */
+/** The address of a kubelet's server. */
 export interface KubeletAddress {
   readonly address: string
   readonly port: number
 }
 
-/** One object that a request for a whole collection deletes. */
+/** One object that a deletecollection request deletes. */
 export interface Removal {
   readonly key: string
   readonly name: string
@@ -82,10 +82,10 @@ export interface Removal {
 export type StoreRequest = Exclude<EtcdRequest, WatchRequest>
 export type Asking<T> = Flow<Ask, T>
 
-/** A step that knows at once, or must ask first. */
+/** A result that is available immediately, or a flow that computes it. */
 export type MayAsk<T> = T | Asking<T>
 
-/** Takes such a step. */
+/** Runs the step if it is a flow, and returns its result. */
 export function* settle<T>(step: MayAsk<T>): Asking<T> {
   return isAsking(step) ? yield* step : step
 }
@@ -93,19 +93,19 @@ export function* settle<T>(step: MayAsk<T>): Asking<T> {
 export const isAsking = <T>(step: MayAsk<T>): step is Asking<T> =>
   typeof step === "object" && step !== null && Symbol.iterator in step
 
-/** What a request knows from the start. */
+/** The arguments of a request's flow. */
 export interface RequestArgs {
   readonly request: HttpRequest
   readonly info: RequestInfo
 }
 
-/** Asks the store. Its refusals and silences come back as a Status. */
+/** Sends a request to etcd. Errors and timeouts are returned as a Status. */
 export function* askStore<R extends StoreRequest>(request: R): Asking<EtcdResponses[R["type"]] | Status> {
   const answer = (yield { type: "etcd", request }) as EtcdResponses[R["type"]] | EtcdError
   return isError(answer) ? storeFailure(answer) : answer
 }
 
-/** The store's own error where the caller tells them apart. */
+/** Like {@link callEtcd}, but returns etcd's own error for callers that distinguish errors. */
 export function* askStoreRaw<R extends StoreRequest>(request: R): Asking<EtcdResponses[R["type"]] | EtcdError> {
   return (yield { type: "etcd", request }) as EtcdResponses[R["type"]] | EtcdError
 }
@@ -127,7 +127,7 @@ export function* cacheRevision(): Asking<number> {
   return (yield { type: "cache revision" }) as number
 }
 
-/** Undefined when the cache is there, or why it is not. */
+/** Waits for the watch cache to reach a revision. Returns a Status on failure. */
 export function* untilFresh(revision: number): Asking<Status | undefined> {
   return ((yield { type: "until", revision }) as Status | null) ?? undefined
 }

@@ -3,13 +3,13 @@ import type { Micros } from "../base/time.ts"
 import type { EventId } from "../sim/types.ts"
 import type { RequestStep } from "./access/steps.ts"
 
-/** One request that the network delivered and that has been answered, as in an audit log of level Metadata. */
+/** A completed request, as in an audit log at the Metadata level. */
 export interface AuditEntry {
-  /** When it came. */
+  /** When the request arrived. */
   readonly at: Micros
-  /** The event that brought it. */
+  /** The simulation event that delivered it. */
   readonly event: EventId
-  /** When it was answered. */
+  /** When the response was sent. */
   readonly answeredAt: Micros
   readonly user: string
   readonly groups: readonly string[]
@@ -20,7 +20,7 @@ export interface AuditEntry {
   readonly subresource: string
   readonly namespace: string
   readonly name: string
-  /** HTTP status, or 0 where the client went away before the answer. */
+  /** HTTP status, or 0 if the client disconnected before the response. */
   readonly code: number
   readonly reason: string
   readonly message: string
@@ -32,19 +32,19 @@ export interface AuditEntry {
   readonly own: boolean
 }
 
-/** The last entries by number, counted from 1; `total` is the number of the last. */
+/** The most recent entries, numbered from 1. `total` is the number of the latest. */
 export interface Audit {
   total: number
-  /** Requests that the network delivered, answered or not. */
+  /** The number of requests received over the network, completed or not. */
   delivered: number
   readonly entries: Table<number, AuditEntry>
-  /** Responses by their labels in `/metrics`. */
+  /** Response counts by their `/metrics` labels. */
   readonly counts: Table<string, number>
 }
 
 export const emptyAudit = (): Audit => ({ total: 0, delivered: 0, entries: new Table(), counts: new Table() })
 
-/** Adds an entry; the oldest go where more than `max` are kept. */
+/** Adds an entry, and drops the oldest if there are more than `max`. */
 export function record(audit: Audit, entry: AuditEntry, max: number): void {
   audit.entries.set(++audit.total, entry)
   audit.entries.delete(audit.total - max)

@@ -4,7 +4,7 @@ import { ApiWorld } from "../testing/apiserver.ts"
 
 const nobody = { name: "", groups: [] }
 
-/** Asks as whoever the header says, and gives the answer in a line. */
+/** Sends a request with this Authorization header, and formats the response as one line. */
 function says(world: ApiWorld, path: string, authorization?: string, method: "GET" | "POST" = "GET"): string {
   const n = world.send(method, path, undefined, {
     user: nobody,
@@ -15,7 +15,7 @@ function says(world: ApiWorld, path: string, authorization?: string, method: "GE
   return status === 200 ? "200" : `${status} ${(body as Status).message}`
 }
 
-test("a bearer token says who asks; an unknown one is refused, and without one only what is public can be read", () => {
+test("a bearer token identifies the user, an unknown token gets a 401, and anonymous users can read only public paths", () => {
   const world = new ApiWorld()
   expect(says(world, "/api/v1/pods", "Bearer admin-token")).toBe("200")
   expect(world.audit.at(-1)).toMatchObject({ user: "kubernetes-admin" })
@@ -42,14 +42,14 @@ test("a bearer token says who asks; an unknown one is refused, and without one o
   expect(world.audit.at(-1)).toMatchObject({ user: "system:anonymous", code: 403 })
 })
 
-test("a token outdoes the certificate, and is refused even so", () => {
+test("an invalid token is rejected even if the request also states a user", () => {
   const world = new ApiWorld()
   const n = world.send("GET", "/api/v1/pods", undefined, { headers: { authorization: "Bearer x" } })
   world.run(0.5)
   expect(world.response(n)).toMatchObject({ status: 401, body: { reason: "Unauthorized" } })
 })
 
-test("a ServiceAccount's token works until it ends or its account is gone", () => {
+test("a ServiceAccount token works until it expires or its account is deleted", () => {
   const world = new ApiWorld()
   world.account()
   const token = (seconds: number): string => {

@@ -27,7 +27,7 @@ function open(spec: object = {}): ApiWorld {
   return world
 }
 
-test("a Binding gives a Pod its node, says that it is scheduled, and where that is", () => {
+test("a Binding sets a Pod's node, PodScheduled condition and topology labels", () => {
   const world = open()
   expect(world.ask("POST", `${pods}/web/binding`, binding({ kind: "Node", name: "node-1" }))).toMatchObject({
     status: 201,
@@ -42,7 +42,7 @@ test("a Binding gives a Pod its node, says that it is scheduled, and where that 
   expect(status.conditions).toMatchObject([{ type: "PodScheduled", status: "True" }])
 })
 
-test("a Pod is bound once, under its uid, and not while a gate is closed", () => {
+test("a Pod can be bound only once, with a matching uid and without scheduling gates", () => {
   const world = open()
   const refused = (target: object, metadata?: object): unknown =>
     world.ask("POST", `${pods}/web/binding`, binding(target, metadata)).body

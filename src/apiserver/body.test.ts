@@ -7,7 +7,10 @@ const configMap =
   '{"kind":"ConfigMap","apiVersion":"v1","metadata":{"name":"a","name":"b"},"data":{"x":"1","x":"2"},"foo":1}'
 const yaml = 'kind: ConfigMap\napiVersion: v1\nmetadata:\n  name: c\ndata:\n  x: "1"\n  x: "2"\nfoo: 3\n'
 
-/** Sends a text, and gives the answer in a line: its code, a refusal's words or the data that was kept, and each warning. */
+/**
+ * Sends a text body, and formats the response as one line: the code, the error message or stored data, and each
+ * warning.
+ */
 function sends(
   world: ApiWorld,
   method: "POST" | "PUT" | "PATCH" | "DELETE",
@@ -22,7 +25,7 @@ function sends(
     .join(" | ")
 }
 
-test("a text is read as its media type says, and what it says twice or says what nobody knows is told, refused or not", () => {
+test("a text body is parsed by media type, and fieldValidation decides how duplicate and unknown fields are handled", () => {
   const world = new ApiWorld()
   const json = (query: string): string => sends(world, "POST", path + query, configMap, "application/json")
   expect([json(""), json("?fieldValidation=Strict"), json("?fieldValidation=Ignore&dryRun=All")]).toEqual([
@@ -37,7 +40,7 @@ test("a text is read as its media type says, and what it says twice or says what
   ])
 })
 
-test("so it is with patches", () => {
+test("patches report duplicate fields, unknown fields and syntax errors", () => {
   const world = new ApiWorld()
   world.object("POST", path, { metadata: { name: "a" } })
   const patches = (type: string, text: string, query = ""): string =>
@@ -70,7 +73,7 @@ test("so it is with patches", () => {
   ])
 })
 
-test("what can't be read is refused in the words of a real server", () => {
+test("an unparsable body is rejected with a real server's message", () => {
   const world = new ApiWorld()
   world.object("POST", path, { metadata: { name: "a" } })
   const lead =

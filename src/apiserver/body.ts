@@ -6,35 +6,35 @@ import { memoised } from "../base/memo.ts"
 import type { HttpRequest } from "../net/http.ts"
 
 /**
- * What a request brought. Clients within the cluster send values; what comes from outside may be a text, which is read here: only a text
- * can be none of its language, or name a field twice.
+ * A parsed request body. Clients inside the simulation send values, while external clients may send text, which is
+ * parsed here. Only text can have syntax errors or duplicate fields.
  */
 export interface Body {
   readonly value: Json | undefined
-  /** Fields that stand twice, as warnings have them; and as the refusal of a strict request does. */
+  /** Duplicate fields, worded as warnings. The next field words them as strict decoding errors. */
   readonly twice: readonly string[]
   readonly refusal: readonly string[]
-  /** Why it can't be read, in Go's words. */
+  /** The parse error, in Go's wording. */
   readonly problem: string | undefined
-  /** Its beginning, as messages quote what they can't read. */
+  /** The start of the body, as error messages quote it. */
   readonly beginning: () => string
 }
 
-/** What Go's decoder calls a value that it did not expect. */
+/** The name of a JSON value's type in Go's decoding errors. */
 export const goName = (value: Json): string =>
   Array.isArray(value) ? "array" : typeof value === "boolean" ? "bool" : typeof value
 
-/** The media type of a header, without its parameters. */
+/** The Content-Type without its parameters. */
 export const mediaType = ({ headers }: HttpRequest): string => withoutParameters(headers["content-type"] ?? "")
 const withoutParameters = memoised((header) => header.split(";")[0]?.trim() ?? "", 100)
 
 export const applyType = "application/apply-patch+yaml"
 export const yamlType = "application/yaml"
-/** In which objects are read and written. */
+/** The media types in which objects are read and written. */
 export const objectTypes: readonly string[] = ["application/json", yamlType]
 const none: readonly string[] = Object.freeze([])
 
-/** Reads a request's body as its media type says. */
+/** Parses a request's body according to its media type. */
 export function readBody(request: HttpRequest): Body {
   const { body } = request
   if (typeof body !== "string")
@@ -76,7 +76,7 @@ function readYaml(text: string, beginning: Body["beginning"]): Body {
   }
 }
 
-/** The key in whose midst the complaint about it points. */
+/** The key at the position of a YAML error. */
 function keyAt(text: string, { line, column }: YamlProblem): string {
   const keys = [...(text.split("\n")[line - 1] ?? "").matchAll(/(["']?)([^"'{}:,\s]+)\1\s*:/g)]
   return keys.find(({ 0: { length }, index }) => index < column && column <= index + length)?.[2] ?? ""
@@ -84,7 +84,7 @@ function keyAt(text: string, { line, column }: YamlProblem): string {
 
 const beginningMax = 30
 
-/** As runtime's summarizeData does: JSON as it is, all else in hexadecimal digits. */
+/** Like upstream's summarizeData: JSON is shown as text, anything else in hexadecimal. */
 function beginningOf(text: string): string {
   if (text === "") return "<empty>"
   const start = text.slice(0, beginningMax)
@@ -92,7 +92,7 @@ function beginningOf(text: string): string {
   return text.length > beginningMax ? `${shown} ...` : shown
 }
 
-/** A text in UTF-8, each byte as two digits. */
+/** The UTF-8 bytes of a text, each as two hexadecimal digits. */
 const bytesOf = (text: string): string[] =>
   (encodeURIComponent(text.replaceAll(/\p{Surrogate}/gu, "?")).match(/%..|./g) ?? []).map((byte) =>
     byte.length > 1 ? byte.slice(1).toLowerCase() : byte.charCodeAt(0).toString(16).padStart(2, "0"),

@@ -1,4 +1,4 @@
-// What kube-apiserver reads when it starts.
+// kube-apiserver's startup configuration.
 import { goQuote } from "../api/go-text.ts"
 import { readKey } from "../api/x509/pki.ts"
 import { parseCidr, sizeOf } from "../base/cidr.ts"
@@ -25,7 +25,7 @@ type Settings = Partial<ApiServerConfig>
 
 const metricsApi = "metrics.k8s.io/v1beta1=true"
 
-/** kubeadm's values of flags whose features work in this one way here. */
+/** kubeadm's values for flags of which only that value is simulated. */
 const assumed = {
   "allow-privileged": "true",
   "bind-address": "0.0.0.0",
@@ -185,7 +185,7 @@ function limitsOf(flags: Flags): Settings {
   }
 }
 
-/** Files that must exist although their features are not simulated, and what precedes the error if one does not. */
+/** Files that must exist although their features are not simulated, each with the prefix of its error message. */
 const unusedFiles: Readonly<Record<string, (path: string) => string>> = {
   "audit-policy-file": (path) => `loading audit policy file: failed to read file path ${goQuote(path)}`,
   "encryption-provider-config": (path) =>

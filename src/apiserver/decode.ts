@@ -12,7 +12,7 @@ import { goName, mediaType, objectTypes, yamlType } from "./body.ts"
 import type { Exchange } from "./exchange.ts"
 import { goPackage } from "./forms.ts"
 
-/** What is wrong with a body before anyone looks into it: its size, or that it is no JSON. */
+/** Rejects a body that is too large or is not JSON, before it is decoded. */
 export function whyRefusedBody({ body, headers }: HttpRequest, bytesMax: number): Status | undefined {
   if (Number(headers["content-length"] ?? 0) > bytesMax) return requestEntityTooLarge(bytesMax)
   if (body === undefined) return undefined
@@ -23,7 +23,9 @@ export function whyRefusedBody({ body, headers }: HttpRequest, bytesMax: number)
 
 const depthMax = 100
 
-/** About how many bytes a JSON value has as text (characters beyond ASCII count as one); negative where it is none. */
+/**
+ * The approximate size of a value as JSON text, counting each character as one byte. Negative if the value is not JSON.
+ */
 function jsonBytes(value: unknown, depth: number): number {
   if (typeof value === "string") return value.length + 2
   if (typeof value === "number") return Number.isFinite(value) ? 4 : -1
@@ -57,7 +59,9 @@ function recordBytes(record: Record<string, unknown>, depth: number): number {
   return bytes
 }
 
-/** The object in a body, in the normal form of the path's kind; it may leave kind and version out, but not name others. */
+/**
+ * Decodes the body as the kind in the path. The body may omit kind and apiVersion, but must not specify different ones.
+ */
 export function decodeObject(exchange: Exchange): ApiObject | Status {
   const { request, resource, body } = exchange
   const type = mediaType(request)
@@ -89,14 +93,14 @@ export function decodeObject(exchange: Exchange): ApiObject | Status {
   return refuse(`converting (${version}.${name}) to (${goPackage(kind)}.${kind.kind}): unknown conversion`)
 }
 
-/** Upstream says in which of its lines the list of kinds is made. */
+/** Upstream's message names the source line that creates its scheme. */
 export const notRegistered = (kind: Json, apiVersion: Json): string =>
   `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)} in scheme "pkg/runtime/scheme.go:111"`
 
-/** A text that is no JSON has no kind. */
+/** The error message for a body that is not JSON. */
 export const unreadable = (problem: string): string => `couldn't get version/kind; json parse error: ${problem}`
 
-/** Nothing at all is no JSON; null is an object that says nothing. */
+/** Why a body is not an object. A missing body is invalid JSON, while null counts as an empty object. */
 export function whyNoObject(value: Json | undefined): string | undefined {
   if (value === undefined) return unreadable("unexpected end of JSON input")
   if (value === null || isObject(value)) return undefined
@@ -106,8 +110,8 @@ export function whyNoObject(value: Json | undefined): string | undefined {
 }
 
 /**
- * An object as its kind's schema reads it. Fields that the schema does not know are dropped; `?fieldValidation` says whether that, and a
- * field that stands twice, is refused (Strict), told (Warn, the default) or not (Ignore).
+ * Decodes an object with its kind's schema and drops unknown fields. `?fieldValidation` decides whether unknown and
+ * duplicate fields cause an error (Strict), a warning (Warn, the default) or nothing (Ignore).
  * https://kubernetes.io/docs/reference/using-api/api-concepts/#field-validation
  */
 export function normalForm(
@@ -131,7 +135,7 @@ export function normalForm(
   return value
 }
 
-/** Go decodes JSON into a built-in type in one pass, and so reports unknown and repeated fields as it meets them. */
+/** Go decodes JSON into a built-in type in one pass, so it reports unknown and duplicate fields in text order. */
 function inTextOrder({ request, body }: Exchange, unknownFields: readonly string[]): string[] | undefined {
   if (body.twice.length === 0 || typeof request.body !== "string" || mediaType(request) === yamlType) return undefined
   const unknown = new Set(unknownFields)

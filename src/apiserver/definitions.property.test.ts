@@ -69,7 +69,7 @@ const plain = {
   ),
 }
 
-/** Few fields each, as of many one is always refused. */
+/** Each schema gets few keywords, because a schema with many is almost always rejected. */
 function schemaOf(depth: number): fc.Arbitrary<JsonObject> {
   const inner = depth > 0 ? schemaOf(depth - 1) : fc.constant<JsonObject>({ type: "string" })
   const all = {
@@ -92,7 +92,7 @@ function schemaOf(depth: number): fc.Arbitrary<JsonObject> {
 }
 const schema = schemaOf(3)
 
-test("whatever is defined, and whatever its objects say, the server has an answer", () => {
+test("the server responds to arbitrary CRDs and custom objects without crashing", () => {
   let established = 0
   fc.assert(
     fc.property(

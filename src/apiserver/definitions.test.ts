@@ -55,7 +55,7 @@ const conditions = (world: ApiWorld, name = "widgets.example.com"): string[] => 
 }
 
 describe("a CustomResourceDefinition", () => {
-  it("has its names accepted, is established, and its kind served from then on", () => {
+  it("gets its names accepted, becomes established, and then has its kind served", () => {
     const world = new ApiWorld()
     expect(world.ask("GET", widgets).status).toBe(404)
     world.object("POST", definitions, definition())
@@ -65,7 +65,7 @@ describe("a CustomResourceDefinition", () => {
   })
 
   it.each(["a group of Kubernetes' own", "no version that is served"])(
-    "takes its objects along when it goes, also with %s",
+    "deletes its objects when it is deleted, also with %s",
     (what) => {
       const isOwn = what.startsWith("a group")
       const group = isOwn ? "networking.k8s.io" : "example.com"
@@ -104,7 +104,7 @@ describe("a CustomResourceDefinition", () => {
     },
   )
 
-  it("is told what is odd about its schema", () => {
+  it("gets warnings and errors for problems in its schema", () => {
     const told = (size: object): unknown =>
       new ApiWorld().ask(
         "POST",
@@ -127,7 +127,7 @@ describe("a CustomResourceDefinition", () => {
     })
   })
 
-  it("serves objects that are checked, pruned and filled in", () => {
+  it("serves objects that are validated, pruned and defaulted", () => {
     const world = defined()
     expect(world.object("POST", widgets, widget("a", { colour: "red", weight: 5 }))).toMatchObject({
       metadata: { name: "a", generation: 1 },
@@ -143,7 +143,7 @@ describe("a CustomResourceDefinition", () => {
     expect(world.object("GET", `${widgets}/a`)).not.toHaveProperty("spec.weight")
   })
 
-  it("has its rules kept, by new objects and by changes, while what was there before may stay", () => {
+  it("enforces its CEL rules on creates and updates, but ratchets unchanged values", () => {
     const spec = {
       type: "object",
       properties: {
@@ -186,7 +186,7 @@ describe("a CustomResourceDefinition", () => {
     ).toMatchObject({ status: 200, headers: { warning: expect.stringContaining("6 is too much") as string } })
   })
 
-  it("takes no longer for rules that never end than for others", () => {
+  it("stops expensive CEL rules at the cost budget", () => {
     const rule = { rule: "self.l.all(a, self.l.all(b, self.l.all(c, a + b + c != 'x')))" }
     const world = defined({
       versions: [
@@ -213,7 +213,7 @@ describe("a CustomResourceDefinition", () => {
     })
   })
 
-  it("is told of in OpenAPI, at another address once it says something else", () => {
+  it("appears in OpenAPI, at a new URL after each change", () => {
     const world = defined()
     const address = (): string =>
       (world.ask("GET", "/openapi/v3").body as unknown as { paths: Record<string, { serverRelativeURL: string }> })
@@ -239,7 +239,7 @@ describe("a CustomResourceDefinition", () => {
     expect(address()).not.toBe(before)
   })
 
-  it("takes its objects along, once nothing holds them", () => {
+  it("is deleted only after its objects' finalizers are removed", () => {
     const world = defined()
     world.object("POST", widgets, widget("a"))
     world.object("POST", widgets, widget("held", {}, { finalizers: ["example.com/hold"] }))
@@ -262,7 +262,7 @@ describe("a CustomResourceDefinition", () => {
     expect(world.ask("GET", widgets).status).toBe(404)
   })
 
-  it("waits for a name that another one has", () => {
+  it("is not established while another CRD has one of its names", () => {
     const world = defined()
     const other = definition({ names: { kind: "Gadget", plural: "gadgets", shortNames: ["wd"] } })
     world.object("POST", definitions, { ...other, metadata: { name: "gadgets.example.com" } })

@@ -9,13 +9,16 @@ import { getScale, patchScale, updateScale } from "./verbs/scale.ts"
 import { requestToken } from "./verbs/token.ts"
 import { update } from "./verbs/update.ts"
 
-/** What is below an object: who serves it, by verb, and of which kind it is where that is not the object's own. */
+/** A subresource: its handlers by verb, and its kind if that differs from the parent's. */
 export interface Subresource {
   readonly handlers: Readonly<Record<string, Handler>>
   readonly kind?: GroupVersionKind
 }
 
-/** Subresources that are no part of their object: something is done through them, or seen. */
+/**
+ * Subresources with their own handlers. They perform an action or offer a view, instead of exposing a part of the
+ * object.
+ */
 export const doors: Readonly<Record<string, Subresource>> = {
   finalize: { handlers: { update } },
   scale: { handlers: { get: getScale, patch: patchScale, update: updateScale }, kind: scale },

@@ -12,21 +12,21 @@ import type { Form } from "./forms.ts"
 import type { Resource, Resources } from "./resources.ts"
 import type { Claims } from "./services/claims.ts"
 
-/** What a server is made of beside its memory. */
+/** The stateless parts of a server. */
 export interface Server {
   readonly resources: Resources
   readonly admission: readonly AdmissionPlugin[]
 }
 
-/** What a flow that serves a request is given. */
+/** The arguments of a flow that serves a request. */
 export interface ServedArgs extends RequestArgs {
   readonly config: ApiServerConfig
-  /** The CustomResourceDefinitions that there were when it came. */
+  /** The CustomResourceDefinitions at the time the request arrived. */
   readonly definitions: readonly ApiObject[]
   readonly access: AccessSnapshot
 }
 
-/** A request for a resource, found and decoded. */
+/** A routed and decoded request for a resource. */
 export interface Exchange {
   readonly server: Server
   readonly config: ApiServerConfig
@@ -35,17 +35,17 @@ export interface Exchange {
   readonly body: Body
   readonly info: RequestInfo
   readonly resource: Resource
-  /** What the client wants to have instead of objects. */
+  /** The output format that the client requested instead of plain objects. */
   readonly form: Form | undefined
-  /** `?dryRun=All`: everything but the write. A delete says so with its own options. */
+  /** `?dryRun=All`: do everything except the write. A delete has this in its DeleteOptions instead. */
   readonly dryRun: boolean
-  /** For the answer's Warning headers. */
+  /** Sent as the response's Warning headers. */
   readonly warnings: string[]
-  /** What it has taken of what the server hands out. */
+  /** The cluster IPs and node ports that the request has allocated or released. */
   readonly claims: Claims
 }
 
-/** What a handler says. "watching": its stream is open, and nothing more is to be answered. */
+/** The result of a handler. "watching" means that a stream is open and no further response is sent. */
 export type Answer =
   | {
       readonly type: "answer"
@@ -55,7 +55,7 @@ export type Answer =
       readonly headers?: Readonly<Record<string, string>>
     }
   | { readonly type: "watching" }
-  /** A refusal of what has been warned of, too. */
+  /** An error with warnings. */
   | { readonly type: "refused"; readonly status: Status; readonly warnings: readonly string[] }
 
 export type Handler = (exchange: Exchange) => Asking<Answer | Status>
@@ -67,7 +67,7 @@ export const ok = (body: Json | object, { warnings }: Exchange, code = 200): Ans
   warnings: [...new Set(warnings)],
 })
 
-/** An answer that is about no object: as JSON, or as plain text. */
+/** Responses that are not API objects: JSON here, plain text below. */
 export const json = (body: Json, headers: Readonly<Record<string, string>> = {}): Answer => ({
   type: "answer",
   code: 200,
@@ -81,10 +81,10 @@ export const text = (body: string, code = 200): Answer => ({
   headers: { "content-type": "text/plain; charset=utf-8" },
 })
 
-/** Nobody serves that path. */
+/** The response for a path without a handler. */
 export const pageNotFound: Answer = Object.freeze(text("404 page not found\n", 404))
 
-/** How admission sees the exchange's write. */
+/** The admission attributes of the request's write. */
 export function attributesOf(
   exchange: Exchange,
   operation: Attributes["operation"],
@@ -113,7 +113,10 @@ export function attributesOf(
   }
 }
 
-/** Namespace and name of the object that the path means. Of a Namespace both say its name. */
+/**
+ * The namespace and name of the object in the path. A Namespace's path has its name in both fields, so only the name is
+ * kept.
+ */
 export const placeOf = ({ resource, info }: Exchange): { namespace: string; name: string } => ({
   namespace: resource.kind.namespaced ? info.namespace : "",
   name: info.name,

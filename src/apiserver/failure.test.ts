@@ -36,7 +36,7 @@ const bodyOf = (world: ApiWorld, n: number): ApiObject =>
   (world.response(n) as HttpResponse).body as unknown as ApiObject
 
 describe("a world with an API server", () => {
-  it("goes on from a checkpoint in the middle of requests as if nothing had been", () => {
+  it("resumes identically from a checkpoint taken during requests", () => {
     let inFlight = 0
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 1000 }), fc.integer({ min: 0, max: 8_000 }), (seed, cut) => {
@@ -69,9 +69,9 @@ describe("a world with an API server", () => {
   })
 })
 
-describe("when a part is killed in the middle of requests", () => {
+describe("when a component is killed during requests", () => {
   for (const part of ["etcd", "kube-apiserver"] as const) {
-    it(`${part}: what was acknowledged is there afterwards, and all works again`, () => {
+    it(`${part}: acknowledged writes survive, and the server recovers`, () => {
       fc.assert(
         fc.property(fc.integer({ min: 1, max: 1000 }), fc.integer({ min: 1, max: 30_000 }), (seed, when) => {
           const world = new ApiWorld({ seed })
@@ -98,7 +98,7 @@ describe("when a part is killed in the middle of requests", () => {
     })
   }
 
-  it("a crash of the host loses nothing that was acknowledged", () => {
+  it("a host crash loses no acknowledged write", () => {
     const world = new ApiWorld()
     const start = world.world.now
     world.fault("etcd", "host/restart", (start + 9_300) as Micros)
@@ -112,8 +112,8 @@ describe("when a part is killed in the middle of requests", () => {
   })
 })
 
-describe("a client that goes away", () => {
-  it("leaves nothing in flight, and what was not yet asked of the store is not done", () => {
+describe("a client that disconnects", () => {
+  it("leaves no request in flight, and its write is dropped if it has not reached etcd", () => {
     const world = new ApiWorld({ config: { handlingMicros: 5_000 } })
     world.ask("GET", leases)
     const [write, read] = [world.send("POST", leases, lease("a")), world.send("GET", `${leases}?resourceVersion=100`)]
@@ -132,11 +132,11 @@ describe("a client that goes away", () => {
   })
 })
 
-describe("when the store is not there", () => {
+describe("when etcd is unavailable", () => {
   const words = (response: HttpResponse | undefined): string =>
     response ? `${response.status} ${(response.body as unknown as Status).message}` : "none"
 
-  it("requests fail in its words, reads from the cache go on, and nothing is left over", () => {
+  it("requests fail with etcd's error, cached reads continue, and no flow leaks", () => {
     const world = new ApiWorld()
     world.object("POST", leases, lease("a"))
     world.fault("etcd", "process/stop")
@@ -151,7 +151,7 @@ describe("when the store is not there", () => {
     expect(world.server.flows.running.size).toBe(0)
   })
 
-  it("a store that hangs is waited for as long as the client says", () => {
+  it("requests to a hung etcd time out after the client's timeout", () => {
     const world = new ApiWorld()
     world.fault("etcd", "process/hang")
     const [short, long] = [
@@ -169,7 +169,7 @@ describe("when the store is not there", () => {
     )
   })
 
-  it("a server that begins without it waits, and serves when it comes", () => {
+  it("a starting server waits, and serves once etcd is up", () => {
     const world = new ApiWorld({ booted: false })
     world.fault("etcd", "process/stop", 1 as Micros)
     world.run(10)
@@ -181,8 +181,8 @@ describe("when the store is not there", () => {
   })
 })
 
-describe("in the long run", () => {
-  it("the store is compacted every five minutes, and what is older than that can't be read", () => {
+describe("over time", () => {
+  it("etcd is compacted every five minutes, and older revisions cannot be read", () => {
     const world = new ApiWorld()
     const first = world.object("POST", leases, lease("a"))
     world.run(650)
@@ -195,7 +195,7 @@ describe("in the long run", () => {
     })
   })
 
-  it("events end after their hour, and so does their trace in the caches", () => {
+  it("Events expire after their TTL and leave the caches", () => {
     const world = new ApiWorld({ config: { eventTtlSeconds: 100 } })
     const event = {
       apiVersion: "v1",
@@ -212,7 +212,7 @@ describe("in the long run", () => {
     expect(world.ask("GET", "/api/v1/events").body).toMatchObject({ items: [] })
   })
 
-  it("the audit list has every request that the network delivered, and nothing else", () => {
+  it("the audit log has exactly the requests that the network delivered", () => {
     let arrived = 0
     const observer: Observer = {
       handled: ({ body }, actor) =>
@@ -232,7 +232,7 @@ describe("in the long run", () => {
     expect(world.audit.filter(({ own }) => !own).length).toBe(30)
   })
 
-  it("the audit list keeps its bound and counts on", () => {
+  it("the audit log stays within its size limit and keeps counting", () => {
     const world = new ApiWorld({ config: { auditMax: 5 } })
     for (let i = 0; i < 10; i++) world.ask("GET", `${leases}/x`)
     expect(world.audit.length).toBe(5)

@@ -27,7 +27,7 @@ function open(...names: string[]): ApiWorld {
 const get = (world: ApiWorld, path: string, accept: string): unknown =>
   world.ask("GET", path, undefined, undefined, { accept }).body
 
-/** A table as kubectl shows it, with what each row carries. */
+/** Formats a Table as lines, with the object embedded in each row. */
 const lines = ({ metadata, columnDefinitions, rows }: Table): string[] => [
   `${JSON.stringify(metadata).replace(/"\d+"/, '"N"')} ${columnDefinitions?.map(({ name }) => name).join() ?? "as before"}`,
   ...rows.map(
@@ -36,7 +36,7 @@ const lines = ({ metadata, columnDefinitions, rows }: Table): string[] => [
 ]
 
 describe("a table", () => {
-  it("is made of one object, of many, and of a page of them", () => {
+  it("is returned for one object, a list and a page of a list", () => {
     const world = open("a", "b")
     expect(lines(get(world, `${configMaps}/a`, as("Table")) as Table)).toEqual([
       '{"resourceVersion":"N"} Name,Data,Age',
@@ -52,7 +52,7 @@ describe("a table", () => {
     expect(page.rows).toHaveLength(1)
   })
 
-  it("carries as much of its objects as is asked for", () => {
+  it("embeds as much of each object as includeObject requests", () => {
     const world = open("a")
     const rows = (include: string): unknown =>
       (get(world, `${configMaps}?includeObject=${include}`, as("Table")) as Table).rows
@@ -68,7 +68,7 @@ describe("a table", () => {
     })
   })
 
-  it("is made of what a write gives, too, but not of a Status", () => {
+  it("is also returned for writes, but a Status is not converted", () => {
     const world = open("a")
     const written = world.ask("PATCH", `${configMaps}/a`, { data: { y: "2" } }, "application/merge-patch+json", {
       accept: as("Table"),
@@ -81,7 +81,7 @@ describe("a table", () => {
     expect(get(world, `${configMaps}/a`, as("Table"))).toMatchObject({ kind: "Status", code: 404 })
   })
 
-  it("can be made of every kind, and of the bookmark of every kind", () => {
+  it("works for every kind and for every kind's bookmarks", () => {
     const world = new ApiWorld()
     for (const kind of builtinRegistry.kinds.filter(({ verbs }) => verbs.includes("watch"))) {
       const path = collectionPath(kind)
@@ -103,7 +103,7 @@ describe("a table", () => {
   })
 })
 
-test("metadata alone is had of an object, of many, and neither of the wrong number", () => {
+test("PartialObjectMetadata works for objects and lists, and a mismatch between them gets a 406", () => {
   const world = open("a")
   const partial = { kind: "PartialObjectMetadata", apiVersion: "meta.k8s.io/v1", metadata: { name: "a" } }
   expect(get(world, `${configMaps}/a`, as("PartialObjectMetadata"))).toMatchObject(partial)
@@ -126,7 +126,7 @@ test("metadata alone is had of an object, of many, and neither of the wrong numb
 })
 
 describe("a watch", () => {
-  it("tells tables of one row, and the columns once", () => {
+  it("sends one-row Tables, with the column definitions only in the first", () => {
     const world = open("a")
     const n = world.send(
       "GET",
@@ -150,7 +150,7 @@ describe("a watch", () => {
     })
   })
 
-  it("tells metadata, and refusals as they are", () => {
+  it("sends PartialObjectMetadata, and leaves errors unconverted", () => {
     const world = new ApiWorld({ config: { historyMin: 1, historyMax: 1, historyMicros: 1 } })
     for (let value = 0; value < 5; value++)
       world.object(
@@ -173,7 +173,7 @@ describe("a watch", () => {
   })
 })
 
-test("of a list of what is acceptable, the best that there is is chosen", () => {
+test("content negotiation picks the best supported type in the Accept header", () => {
   const world = open("a")
   const kindFor = (accept: string): string => {
     const { kind, message } = get(world, `${configMaps}/a`, accept) as Status
@@ -216,7 +216,7 @@ test("of a list of what is acceptable, the best that there is is chosen", () => 
   ])
 })
 
-test("objects, lists, tables and refusals are written in YAML for whoever prefers it", () => {
+test("objects, lists, Tables and errors are returned as YAML if the client prefers it", () => {
   const world = open("a")
   const yaml = (path: string, accept = "application/yaml"): string =>
     String(get(world, path, accept))

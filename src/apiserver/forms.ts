@@ -11,11 +11,11 @@ import type { Json, JsonObject } from "../base/json.ts"
 import type { Media } from "./negotiate.ts"
 import type { Resource } from "./resources.ts"
 
-/** What a client wants to have instead of objects: a table of them, or their metadata alone. */
+/** An output format that a client requests instead of plain objects: a Table, or only their metadata. */
 export interface Form {
   readonly kind: "Table" | "PartialObjectMetadata" | "PartialObjectMetadataList"
   readonly version: string
-  /** What a row carries of its object. */
+  /** How much of its object each row embeds. */
   readonly include: Include
 }
 
@@ -24,7 +24,7 @@ const includes: readonly string[] = ["None", "Metadata", "Object"]
 
 const kinds: readonly string[] = ["Table", "PartialObjectMetadata", "PartialObjectMetadataList"]
 
-/** Whether the server can turn objects into that. */
+/** Whether the server can convert objects to this kind. */
 export const isForm = ({
   group,
   version,
@@ -35,7 +35,7 @@ export const isForm = ({
   readonly kind: string
 }): boolean => group === "meta.k8s.io" && (version === "v1" || version === "v1beta1") && kinds.includes(kind)
 
-/** The form that a client asks for, if it asks for one; or why it cannot be. */
+/** The output format that the client requested, if any, or a Status if the request is invalid. */
 export function formOf({ as }: Media, { query, verb }: RequestInfo, kind: Kind): Form | undefined | Status {
   if (!as) return undefined
   const include = first(query, "includeObject") || "Metadata"
@@ -49,7 +49,7 @@ export function formOf({ as }: Media, { query, verb }: RequestInfo, kind: Kind):
   return { kind: as.kind as Form["kind"], version: as.version, include: include as Include }
 }
 
-/** Upstream names the Go type of what there is. */
+/** The 406 for a mismatch between list and object. Upstream's message names the Go type. */
 const wrongNumber = (asked: string, what: string, kind: Kind, name: string): Status =>
   failure(
     406,
@@ -57,10 +57,10 @@ const wrongNumber = (asked: string, what: string, kind: Kind, name: string): Sta
     `you requested ${asked}, but the requested object is ${what} (*${goPackage(kind)}.${name})`,
   )
 
-/** Where upstream's sources keep a kind: messages name it. */
+/** The upstream Go package of a kind, as error messages name it. */
 export const goPackage = ({ group }: Kind): string => group.split(".")[0] || "core"
 
-/** An answer's body in that form. A Status stays what it is. */
+/** Converts a response body to the output format. A Status is left unchanged. */
 export function formed({ kind }: Resource, form: Form, body: JsonObject, now: Instant): Json | Status {
   if (body["kind"] === "Status") return body
   const isList = Array.isArray(body["items"])
@@ -85,7 +85,10 @@ export function formed({ kind }: Resource, form: Form, body: JsonObject, now: In
   return table(printed, form, metadata as JsonObject, items, now, true)
 }
 
-/** A watch's event in that form. A table tells its columns once: `heading`. */
+/**
+ * Converts a watch event to the output format. `heading` is true for the one Table that includes the column
+ * definitions.
+ */
 export function formedEvent(
   { kind }: Resource,
   form: Form,
@@ -105,7 +108,7 @@ export function formedEvent(
 const apiVersionOf = ({ version }: Form): string => `meta.k8s.io/${version}`
 const versionOf = ({ resourceVersion }: ObjectMeta): JsonObject => (resourceVersion ? { resourceVersion } : {})
 
-/** Made once an object: tables of a thousand rows are asked for again and again. */
+/** Cached per object, because clients request Tables with a thousand rows repeatedly. */
 const partials = new WeakMap<ApiObject, Map<string, JsonObject>>()
 
 function partial(form: Form, object: ApiObject): JsonObject {
@@ -153,7 +156,7 @@ function rowOf(kind: Kind, form: Form, object: ApiObject, now: Instant): JsonObj
   const included =
     form.include === "None" ? null : form.include === "Object" ? (object as unknown as Json) : partial(form, object)
   const conditions = kind.kind === "Pod" ? completion(object) : undefined
-  // A bookmark is an object that says nothing; it has its cells, too.
+  // A bookmark is an empty object, but its row still needs cells.
   const printed = object.metadata.name === undefined ? emptyOf(kind) : object
   return {
     cells: kind.columns.map((column) => column.of(printed, now)),
@@ -167,7 +170,7 @@ function emptyOf({ kind, apiVersion, schema }: Kind): ApiObject {
   return { ...(decoded.ok ? decoded.value.value : { apiVersion, kind }), metadata: { name: "" } }
 }
 
-/** What clients may leave rows out by: a Pod that has ended. */
+/** The row condition of a finished Pod, which clients can use to hide its row. */
 function completion({ status }: ApiObject & { readonly status?: { readonly phase?: string } }): Json | undefined {
   const reason = status?.phase
   if (reason !== "Succeeded" && reason !== "Failed") return undefined

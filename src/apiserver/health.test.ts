@@ -3,7 +3,7 @@ import { ApiWorld } from "../testing/apiserver.ts"
 
 const lines = (body: unknown): string[] => (body as string).trimEnd().split("\n")
 
-test("health is a word, each check on demand, and one check by its path", () => {
+test('health endpoints return "ok", list their checks when verbose, and serve each check at its own path', () => {
   const world = new ApiWorld()
   expect(world.ask("GET", "/readyz")).toEqual({
     status: 200,
@@ -26,7 +26,7 @@ test("health is a word, each check on demand, and one check by its path", () => 
   expect(world.ask("GET", "/readyz/nope")).toMatchObject({ status: 404, body: "404 page not found\n" })
 })
 
-test("without a store a server is not well, and says which check failed", () => {
+test("without etcd the server is unhealthy and names the failed checks", () => {
   const world = new ApiWorld()
   world.fault("etcd", "process/stop")
   const { status, body } = world.ask("GET", "/readyz")

@@ -5,11 +5,14 @@ import { askStore, cacheRevision, type Asking } from "./asks.ts"
 import { text, type Answer, type ServedArgs } from "./exchange.ts"
 import type { ApiServerState } from "./state.ts"
 
-/** Whether its watch cache is filled and it has a connection to its store; the real server asks the store each time. */
+/** Whether the watch cache is filled and etcd is connected. A real server queries etcd on every check. */
 export const isServing = ({ feed, net, etcd }: ApiServerState): boolean =>
   feed.filled && net.connections.get(etcd.connection)?.state === "open"
 
-/** What a server looks at, in its order. Hooks that follow its start are done once its caches are filled; what it lacks of a real one's has nothing to wait for. */
+/**
+ * The post-start hooks, in upstream's order. All count as finished once the caches are filled, including those that are
+ * not simulated.
+ */
 const hooks = [
   "start-apiserver-admission-initializer",
   "generic-apiserver-start-informers",
@@ -49,15 +52,16 @@ const checks: Readonly<Record<string, readonly string[]>> = {
   readyz: ["ping", "log", "etcd", "etcd-readiness", "informer-sync", ...hooks, "shutdown"],
 }
 
-/** The paths of health and of each thing that is looked at. */
+/** The paths of the health endpoints and of their individual checks. */
 export const healthPaths: readonly string[] = Object.entries(checks).flatMap(([name, each]) => [
   `/${name}`,
   ...each.map((check) => `/${name}/${check}`),
 ])
 
 /**
- * Answers `/readyz` and its like, of all or of one check, or gives undefined where the path means none. Says what failed, with `verbose` what did
- * not either, and leaves out what `exclude` names. https://kubernetes.io/docs/reference/using-api/health-checks/
+ * Serves `/healthz`, `/livez`, `/readyz` and their individual checks. Returns undefined for other paths. The response
+ * lists the checks on failure or with `verbose`, and skips those named by `exclude`.
+ * https://kubernetes.io/docs/reference/using-api/health-checks/
  */
 export function* answerHealth({ info }: ServedArgs): Asking<Answer | Status | undefined> {
   const [, name = "", ...rest] = info.path.split("/")
@@ -78,7 +82,7 @@ export function* answerHealth({ info }: ServedArgs): Asking<Answer | Status | un
   return text("verbose" in info.query ? `${lines.join("\n")}\n${name} check passed\n` : "ok")
 }
 
-/** The checks that fail, and why. */
+/** The failing checks, with their reasons. */
 function* failures(): Asking<ReadonlyMap<string, string>> {
   const failed = new Map<string, string>()
   const store = yield* askStore({ type: "range", key: "health", countOnly: true })

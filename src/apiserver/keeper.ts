@@ -15,18 +15,24 @@ import type { ApiServerState, Care } from "./state.ts"
 import { submitOwn } from "./submit.ts"
 
 const retry = seconds(1)
-/** How often it looks whether what finalizers hold has gone. */
+/** Interval between checks for custom objects that are still held by finalizers. */
 const lookEvery = seconds(5)
 
 const definitionsIn = ({ definitions }: ApiServerState): readonly Definition[] => definitions as readonly Definition[]
 const nowOf = (context: Context): ReturnType<typeof instant> => instant(context.epochMicros + context.now)
 const timerOf = (name: string): string => `definition/${name}`
 
-/** What decides about the next step; names that others have given up may change the reasons. */
+/**
+ * A fingerprint of the inputs to the next step. It includes the condition reasons, which can change when another CRD
+ * releases a name.
+ */
 const stateOf = ({ metadata, status }: Definition, step: Definition | undefined): string =>
   `${metadata.resourceVersion} ${[...(status?.conditions ?? []), ...(step?.status?.conditions ?? [])].map(({ reason }) => reason).join()}`
 
-/** Does what each definition needs that is found in a new state: accepts its names, establishes it, deletes its objects before it goes. What it writes comes back to it as news. */
+/**
+ * Reconciles each CRD whose state changed: accepts its names, establishes it, or deletes its objects before it is
+ * removed. The controller sees its own writes as watch events.
+ */
 export function keepDefinitions(driver: ApiDriver, state: ApiServerState, context: Context): void {
   const names = new Set(definitionsIn(state).map(({ metadata }) => metadata.name))
   state.upkeep.definitions = Object.freeze(
@@ -58,7 +64,10 @@ const statusOf = (definition: Definition): OwnRequest => ({
   body: definition as unknown as Json,
 })
 
-/** First it says that it deletes the objects, then it does, namespace by namespace. */
+/**
+ * The next requests for a terminating CRD: first set the Terminating condition, then delete the objects in each
+ * namespace.
+ */
 function removalOf(state: ApiServerState, context: Context, definition: Definition): readonly OwnRequest[] {
   const isBegun = conditionOf(definition, "Terminating")?.reason === "InstanceDeletionInProgress"
   if (!isBegun)
@@ -87,7 +96,7 @@ function objectsOf({ caches }: ApiServerState, { spec }: Definition): ReturnType
   return objectsFrom(caches[prefix], prefix)
 }
 
-/** The objects are gone, or there never were any: so may the definition. */
+/** Removes the cleanup finalizer once the CRD has no objects. */
 function finish(
   driver: ApiDriver,
   state: ApiServerState,
@@ -116,7 +125,7 @@ export function onDefinitionAnswer(
   const care = state.upkeep.definitions[name]
   if (!care) return
   const [done, ...requests] = care.requests
-  // Whoever changed it meanwhile is heard of.
+  // A 409 or 404 needs no retry, because the concurrent change arrives as a watch event.
   if (code >= 300 && code !== 409 && code !== 404)
     return context.timer(timerOf(name), plus(context.now, retry), { type: "apiserver/definition", name } as {
       type: string
@@ -134,7 +143,10 @@ export function onDefinitionTimer(driver: ApiDriver, state: ApiServerState, cont
   keepDefinitions(driver, state, context)
 }
 
-/** What finalizers hold is waited for; right after the deletion the rest may still be in the cache. */
+/**
+ * Waits for objects that have finalizers. Right after the deletion (`isFresh`), the others may still be in the cache
+ * and are ignored.
+ */
 function awaitEnd(driver: ApiDriver, state: ApiServerState, context: Context, name: string, isFresh: boolean): void {
   const definition = definitionsIn(state).find(({ metadata }) => metadata.name === name)
   if (!definition) return

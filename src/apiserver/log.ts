@@ -1,4 +1,4 @@
-// What an API server that runs in a container writes to its log, and when it gives up on etcd.
+// The log of an API server that runs in a container, and its deadline for connecting to etcd.
 import { goQuote } from "../api/go-text.ts"
 import { plus, seconds } from "../base/time.ts"
 import type { Level } from "../config/klog.ts"
@@ -14,7 +14,7 @@ export function log({ config }: ApiServerState, context: Context, level: Level, 
 }
 
 const deadlineTimer = "apiserver/etcd-deadline"
-/** How long a server that starts waits for a connection to etcd. */
+/** How long a starting server waits for a connection to etcd. */
 const dialTimeout = seconds(20)
 const fatalCode = 255
 

@@ -3,12 +3,12 @@ import { isFailure } from "../api/status.ts"
 import { askStore, cached, type Asking } from "./asks.ts"
 import { objectOf } from "./stored.ts"
 
-/** The object under a key: as the cache knows it or, as what it does not know may be very new, as the store does. */
+/** Reads an object from the cache. On a miss it reads from etcd, because the object may be very new. */
 export function* lookUp(key: string): Asking<ApiObject | Status | undefined> {
   return (yield* cached(key)) ?? (yield* readStored(key))
 }
 
-/** The object under a key as the store has it. */
+/** Reads an object from etcd. */
 export function* readStored(key: string): Asking<ApiObject | Status | undefined> {
   const read = yield* askStore({ type: "range", key })
   return isFailure(read) ? read : read.kvs[0] && objectOf(read.kvs[0])

@@ -9,7 +9,7 @@ import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import { ApiWorld } from "../testing/apiserver.ts"
 import { sharedFolder } from "../testing/tables.ts"
 
-/** What a real 1.36 server refuses of these manifests, asked in a dry run in the namespace `default`, and its words. */
+/** A manifest that a real 1.36 server rejected in a dry run in the namespace `default`, with its error. */
 interface Refusal {
   readonly file: string
   /** "2", or "2.5" for an item of a list. */
@@ -24,7 +24,7 @@ const failing = new Set(readFileSync(beside("./manifests-failing.txt"), "utf8").
 
 const textOf = (value: Json | undefined): string => (typeof value === "string" ? value : "")
 
-/** Every object of a kind that is served. */
+/** Yields every object of a served kind in the folder. */
 function* objectsIn(
   folder: string,
 ): Generator<{ readonly file: string; readonly document: string; readonly kind: Kind; readonly object: JsonObject }> {
@@ -48,14 +48,14 @@ function* objectsIn(
   }
 }
 
-/** The refusal of an object, as "code message", or "" where it is accepted. */
+/** The error for an object as "code message", or "" if it is accepted. */
 function refusalOf(world: ApiWorld, kind: Kind, object: JsonObject): string {
   const metadata = object["metadata"]
   const placed =
     kind.namespaced && isObject(metadata) ? { ...object, metadata: { ...metadata, namespace: "default" } } : object
   const { body } = world.ask("POST", `${collectionPath(kind, "default")}?dryRun=All&fieldValidation=Strict`, placed)
   const { kind: answered, code, message } = body as unknown as Status
-  // Some are there already: that is found out last.
+  // Some objects already exist. That is checked last, so a 409 counts as accepted.
   return answered === "Status" && code !== 409 ? `${code} ${message}` : ""
 }
 
@@ -66,7 +66,7 @@ describe("published manifests", () => {
     test.skip("need manifests/: set ORRERY_SHARED to the folder that holds them", () => {})
     return
   }
-  test("are accepted and refused as by a real server, in its words, but for those on the list of failing ones, which only shrinks", () => {
+  test("are accepted or rejected with a real server's messages, except for a list of known failures that may only shrink", () => {
     const world = new ApiWorld()
     world.account()
     const expected = new Map(

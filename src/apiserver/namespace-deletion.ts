@@ -10,11 +10,16 @@ interface Namespace extends ApiObject {
 const isNamespace = (object: ApiObject): object is Namespace =>
   object.kind === "Namespace" && object.apiVersion === "v1"
 
-/** A namespace's own finalizers say that there may be something in it; the namespace controller takes them away when it is empty. */
+/**
+ * Whether a namespace may still contain objects. The namespace controller removes `spec.finalizers` once it is empty.
+ */
 export const holdsContent = (object: ApiObject): boolean =>
   isNamespace(object) && Boolean(object.spec?.finalizers?.length)
 
-/** Deleting a namespace that may hold something only closes it (upstream: the namespace registry's Delete). A closed one stays as it is. */
+/**
+ * Marks a namespace as Terminating, unless it already is. Deleting a namespace that may contain objects does only this
+ * (upstream: the namespace registry's Delete).
+ */
 export function closeNamespace(current: ApiObject, now: Instant): ApiObject {
   if (current.metadata.deletionTimestamp !== undefined) return current
   const draft: Namespace = draftOf(current)

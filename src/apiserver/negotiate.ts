@@ -1,32 +1,32 @@
 import type { GroupVersionKind, Status } from "../api/meta.ts"
 import { notAcceptable, routeNotAcceptable } from "../api/status.ts"
 
-/** How an answer is to be written, and as what. */
+/** The negotiated media type and conversion of a response. */
 export interface Media {
   /** One of the route's types. */
   readonly type: string
-  /** What the object is to be turned into; undefined where it is to stay what it is. */
+  /** The kind to convert the object to, or undefined for no conversion. */
   readonly as?: GroupVersionKind
 }
 
 const plain: Media = Object.freeze({ type: "application/json" })
 
-/** What a path can answer with, and which transformations it knows. */
+/** The media types and conversions that a path supports. */
 interface Route {
   readonly types: readonly string[]
   allows(as: GroupVersionKind): boolean
 }
 
 interface Clause {
-  /** "application/json", or with stars */
+  /** A media type such as "application/json", possibly with wildcards. */
   readonly type: string
   readonly parameters: ReadonlyMap<string, string>
   readonly quality: number
 }
 
 /**
- * What a client wants by its Accept header, out of what the route can: the first clause by quality that fits. Without a header JSON. Upstream:
- * its router's look at the plain types, then apiserver's NegotiateMediaTypeOptions.
+ * Picks the highest-quality clause of the Accept header that the route supports, or JSON without a header. Upstream:
+ * the router's check of plain media types, then apiserver's NegotiateMediaTypeOptions.
  */
 export function negotiate(header: string | undefined, route: Route): Media | Status {
   if (header === undefined || header === "" || header === "application/json" || header === "*/*") return plain
@@ -44,7 +44,7 @@ export function negotiate(header: string | undefined, route: Route): Media | Sta
   return notAcceptable(route.types)
 }
 
-/** The clauses by quality, the most particular first where that is the same. */
+/** The clauses sorted by quality, then by specificity. */
 function clausesOf(header: string): Clause[] {
   const clauses = header.split(",").map((text): Clause => {
     const [type = "", ...rest] = text.split(";").map((part) => part.trim())

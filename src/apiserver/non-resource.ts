@@ -29,7 +29,10 @@ const versionOf = (release: Release): JsonObject => ({
 const types = ["application/json"]
 const aggregatedType = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
 
-/** Requests for no resource: health, version, discovery, and which such paths there are. Upstream: each of them is a handler of its own. */
+/**
+ * Serves non-resource paths: health, version, discovery and the list of paths. Upstream has a separate handler for
+ * each.
+ */
 export function* answerPath(server: Server, served: ServedArgs): Asking<Answer | Status> {
   const { info } = served
   const health = yield* answerHealth(served)
@@ -41,7 +44,7 @@ export function* answerPath(server: Server, served: ServedArgs): Asking<Answer |
   return discovered(server, served, path) ?? openApi(server, served, path) ?? nothingThere(server, path)
 }
 
-/** Below what is served an API answers, and it knows no such resource; elsewhere nobody does. */
+/** The 404 for an unknown path: a Status under a built-in API group, and plain text elsewhere. */
 function nothingThere({ resources }: Server, path: string): Answer | Status {
   const [, root, group = ""] = path.split("/")
   const isServed =
@@ -50,7 +53,7 @@ function nothingThere({ resources }: Server, path: string): Answer | Status {
   return isServed ? noSuchResource() : pageNotFound
 }
 
-/** The documents in the manner of OpenAPI; an address of one may carry its hash. */
+/** Serves the OpenAPI documents. A document's URL may include its hash. */
 function openApi({ resources: { registry } }: Server, served: ServedArgs, path: string): Answer | Status | undefined {
   if (!path.startsWith("/openapi/")) return undefined
   const document =

@@ -6,7 +6,7 @@ import type { Json, JsonObject } from "../base/json.ts"
 import { ApiWorld } from "../testing/apiserver.ts"
 import { kindOf, nonsense, objects } from "../testing/nonsense.ts"
 
-/** The answers to a create, an update and two patches of the same nonsense: each is one of Kubernetes' codes, and the world goes on. */
+/** Sends the same malformed body as a create, an update and two patches, and returns the status codes. */
 function codesOf(world: ApiWorld, kind: Kind, whole: JsonObject, said: Json): readonly number[] {
   const { name } = (whole["metadata"] ?? {}) as { readonly name?: string }
   const path = objectPath(kind, "default", name ?? "a")
@@ -18,10 +18,10 @@ function codesOf(world: ApiWorld, kind: Kind, whole: JsonObject, said: Json): re
   ]
 }
 
-describe("nonsense", () => {
+describe("malformed input", () => {
   const known = [200, 201, 202, 400, 403, 404, 405, 409, 415, 422, 500]
 
-  it("is refused in words, whatever is missing from an object of whatever kind", () => {
+  it("gets a normal API response for any kind with missing fields", () => {
     const world = new ApiWorld()
     world.account()
     for (const object of objects) {
@@ -31,7 +31,7 @@ describe("nonsense", () => {
     }
   })
 
-  it("is refused in words, whatever stands at whatever place of an example", () => {
+  it("gets a normal API response for any value at any path of an example", () => {
     const world = new ApiWorld()
     world.account()
     fc.assert(

@@ -22,7 +22,7 @@ const words = (body: unknown): string => `${(body as Status).code} ${(body as St
 const namesIn = (body: unknown): string[] => (body as List<ApiObject>).items.map(({ metadata }) => metadata.name)
 
 describe("a dry run", () => {
-  it("of a deletion is asked for in its body, or in the query where there is no body", () => {
+  it("of a deletion is requested in the body, or in the query if there is no body", () => {
     const world = open("a", "b")
     const dry = { kind: "DeleteOptions", apiVersion: "v1", dryRun: ["All"] }
     expect(world.object("DELETE", `${configMaps}/a`, dry)).toMatchObject({ status: "Success" })
@@ -30,7 +30,7 @@ describe("a dry run", () => {
     world.ask("DELETE", `${configMaps}/a?dryRun=All`)
     world.ask("DELETE", `${configMaps}?dryRun=All`)
     expect(namesIn(world.ask("GET", configMaps).body)).toEqual(["a", "b"])
-    // As in a real server, a body alone says what is wanted.
+    // As in a real server, the query is ignored if there is a body.
     world.ask("DELETE", `${configMaps}/a?dryRun=All`, {
       kind: "DeleteOptions",
       apiVersion: "v1",
@@ -39,7 +39,7 @@ describe("a dry run", () => {
     expect(namesIn(world.ask("GET", configMaps).body)).toEqual(["b"])
   })
 
-  it("of a Service's deletion leaves it its address", () => {
+  it("of a Service's deletion keeps its address allocated", () => {
     const world = open()
     const { spec } = world.object("POST", services, {
       apiVersion: "v1",
@@ -52,7 +52,7 @@ describe("a dry run", () => {
     expect(world.ask("GET", `/apis/networking.k8s.io/v1/ipaddresses/${spec.clusterIP}`).status).toBe(200)
   })
 
-  it("of a Pod's eviction is asked for in its options, too", () => {
+  it("of an eviction can be requested in its deleteOptions", () => {
     const world = open()
     world.account()
     world.object("POST", "/api/v1/namespaces/default/pods", {
@@ -70,7 +70,7 @@ describe("a dry run", () => {
     expect(world.object("GET", "/api/v1/namespaces/default/pods/web").metadata.deletionTimestamp).toBeUndefined()
   })
 
-  it("writes nothing, whatever the verb", () => {
+  it("writes nothing for any verb", () => {
     const world = open("a")
     world.object("POST", `${configMaps}?dryRun=All`, configMap("new"))
     const before = world.object("GET", `${configMaps}/a`)
@@ -87,7 +87,7 @@ describe("a dry run", () => {
   })
 })
 
-test("options that cannot be are refused in the words of a real server", () => {
+test("invalid options are rejected with a real server's messages", () => {
   const world = open("a")
   const long = "x".repeat(129)
   expect([
@@ -119,7 +119,7 @@ test("options that cannot be are refused in the words of a real server", () => {
 })
 
 describe("a list", () => {
-  it("with a limit from a revision is as of that revision, without a limit at least as new", () => {
+  it("reads at exactly the given revision with a limit, and at that revision or newer without one", () => {
     const world = open("a", "b", "c")
     const { metadata } = world.object("GET", `${configMaps}/b`)
     world.ask("DELETE", `${configMaps}/a`)
@@ -133,7 +133,7 @@ describe("a list", () => {
     expect(namesIn(world.ask("GET", `${configMaps}?limit=9&resourceVersion=0`).body)).toEqual(["b", "c"])
   })
 
-  it("whose continuation came too late gets a token by which it goes on with what is there now", () => {
+  it("with an expired continue token gets a new token that continues at the current revision", () => {
     const world = open("a", "b", "c")
     const first = world.ask("GET", `${configMaps}?limit=1`).body as unknown as List<ApiObject>
     const goOn = (token = ""): ReturnType<ApiWorld["ask"]> =>
@@ -151,7 +151,7 @@ describe("a list", () => {
   })
 })
 
-test("a path of the other sort, and a patch that is none or asks for too much, are refused as by a real server", () => {
+test("a verb on the wrong kind of path and a malformed or oversized patch are rejected as by a real server", () => {
   const world = open("a")
   const noRoute = "405 the server does not allow this method on the requested resource"
   expect([

@@ -10,9 +10,8 @@ import { applyType, mediaType, objectTypes, yamlType } from "./body.ts"
 import { notRegistered, unreadable, whyNoObject } from "./decode.ts"
 import type { Exchange } from "./exchange.ts"
 
-// The options of requests, from the query or, of deletions, from the body. Upstream: apimachinery's apis/meta/v1/validation.
+// Request options, from the query or, for deletions, from the body. Upstream: apimachinery's apis/meta/v1/validation.
 
-/** Options of a delete. */
 export interface DeleteOptions {
   readonly gracePeriodSeconds?: number
   readonly propagationPolicy?: "Orphan" | "Background" | "Foreground"
@@ -21,11 +20,11 @@ export interface DeleteOptions {
   readonly dryRun?: readonly string[]
 }
 
-/** A 422 about the options of a request: `kind` is "CreateOptions", "ListOptions" … */
+/** A 422 for invalid request options. `kind` is "CreateOptions", "ListOptions" and so on. */
 export const invalidOptions = (kind: string, errors: readonly FieldError[]): Status =>
   invalid({ group: "meta.k8s.io", kind }, "", errors)
 
-/** The options of a delete: from the body, or from the query where there is none; never from both. */
+/** Reads the delete options from the body, or from the query if there is no body. They are never combined. */
 export function deleteOptions({ request, body: { value, problem }, info }: Exchange): DeleteOptions | Status {
   if (request.body !== undefined && !["", ...objectTypes].includes(mediaType(request)))
     return unsupportedMediaType(objectTypes)
@@ -85,7 +84,10 @@ const kinds: Readonly<Record<string, string>> = {
 }
 const validations = ["", "Ignore", "Strict", "Warn"]
 
-/** Whether a write is a dry run by its query: everything but the write; or why its options cannot be. Deletions say so apart. */
+/**
+ * Validates the query options of a create, update or patch, and returns whether it is a dry run. Deletions have their
+ * own options.
+ */
 export function readDryRun({ verb, query }: RequestInfo, request: HttpRequest): boolean | Status {
   const kind = kinds[verb]
   const isApply = verb === "patch" && mediaType(request) === applyType
@@ -104,13 +106,13 @@ export function readDryRun({ verb, query }: RequestInfo, request: HttpRequest): 
   return errors.length > 0 ? invalidOptions(kind, errors) : dryRun.length > 0
 }
 
-/** A parameter that is true or not, as Go's conversion reads it: only "false" and "0" are not. Undefined where it is not there. */
+/** Parses a boolean parameter as Go's conversion does: only "false" and "0" are false. Undefined if absent. */
 export function flag(query: Query, name: string): boolean | undefined {
   const text = first(query, name)
   return text === undefined ? undefined : text !== "0" && text.toLowerCase() !== "false"
 }
 
-/** A whole number, undefined where it is not there. */
+/** Parses an integer parameter. Undefined if absent. */
 export function wholeNumber(query: Query, name: string): number | Status | undefined {
   const text = first(query, name)
   if (text === undefined) return undefined

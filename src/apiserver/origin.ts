@@ -5,11 +5,11 @@ import type { HttpRequest } from "../net/http.ts"
 import type { EventId } from "../sim/types.ts"
 import type { RequestStep } from "./access/steps.ts"
 
-/** Where a request came from, and what audit needs of it. */
+/** The source of a request, and the data for its audit entry. */
 export interface Origin {
-  /** Null for the server's own. */
+  /** Null for a loopback request. */
   readonly stream: Handle | null
-  /** Which of the server's own tasks asked. */
+  /** The background task that sent a loopback request. */
   readonly task: string
   readonly at: Micros
   readonly request: HttpRequest
@@ -17,12 +17,12 @@ export interface Origin {
   readonly limit: "reading" | "writing" | "none"
   readonly revisions: readonly number[]
   readonly steps: readonly RequestStep[]
-  /** The message that asked, or what made the server ask itself. */
+  /** The event that delivered the request, or that triggered a loopback request. */
   readonly cause: EventId
 }
 
-/** Begins the names of the tasks in which it works for a CustomResourceDefinition. */
+/** The name prefix of tasks that reconcile a CustomResourceDefinition. */
 export const definitionTask = "definition/"
 
-/** A request that the server makes itself. */
+/** A request that the server sends to itself. */
 export type OwnRequest = Pick<HttpRequest, "method" | "path" | "body"> & Partial<Pick<HttpRequest, "headers">>

@@ -11,7 +11,7 @@ export function dropRepeatedOwners({ info, warnings }: Exchange, { metadata }: A
   const uids = owners.filter(isRepeated).map(({ uid }) => uid)
   if (uids.length === 0) return
   metadata.ownerReferences = owners.filter((owner, i) => !isRepeated(owner, i))
-  // Kubernetes looks at the result of a patch only after admission.
+  // Kubernetes checks the result of a patch only after admission.
   const when = info.verb === "patch" ? " after mutating admission happens" : ""
   warnings.push(
     `.metadata.ownerReferences contains duplicate entries${when}; API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests; duplicate UID(s) observed: ${uids.join(", ")}`,

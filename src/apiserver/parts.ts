@@ -4,14 +4,15 @@ import type { Context } from "../sim/types.ts"
 import type { Ask } from "./asks.ts"
 import type { ApiServerState, Gathering } from "./state.ts"
 
-// A flow may take 200 answers and no more, and has one question open at a time. What deals with many things gives each of them a flow of its own.
+// A flow can receive only a limited number of results and has one call outstanding at a time. Work on many items
+// therefore runs one child flow per item.
 
 export const removalFlow = "removal"
 export const kubeletFlow = "kubelet"
 
 type Driver = FlowDriver<Ask, ApiServerState>
 
-/** Begins a flow of that name for each part of a flow's work. */
+/** Starts a child flow with this name for each item of a flow's work. */
 export function beginParts(
   driver: Driver,
   state: ApiServerState,
@@ -23,14 +24,14 @@ export function beginParts(
   if (parts.length === 0) return { now: [] }
   const { args } = state.flows.running.get(flow) ?? { args: undefined }
   const flows = parts.map((_, i) => state.flows.next + i)
-  // All are known before the first begins: one that is done at once must not be taken for the last.
+  // Register all children before starting any, so that one that finishes immediately is not mistaken for the last.
   state.gatherings.set(flow, Object.freeze({ flows: Object.freeze(flows), left: flows.length }))
   for (const part of flows) state.parentOf.set(part, flow)
   for (const part of parts) start(driver, state, context, name, { served: args, ...part })
   return "later"
 }
 
-/** A flow is done. True where it was a part; the flow that waits for the parts goes on after the last. */
+/** Handles a finished flow, and returns true if it was a child. The parent resumes after its last child. */
 export function endedPart(
   driver: Driver,
   state: ApiServerState,
@@ -52,7 +53,7 @@ export function endedPart(
   return true
 }
 
-/** The request is gone, and its parts with it. */
+/** Cancels the child flows of a cancelled request. */
 export function dropParts(driver: Driver, state: ApiServerState, context: Context, flow: number): void {
   const gathering = state.gatherings.get(flow)
   if (!gathering) return

@@ -6,7 +6,7 @@ const pod = (name: string, spec: object): string =>
   `POST ${pods} ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name }, spec: { nodeName: "node-1", restartPolicy: "Never", ...spec } })}`
 const says = (name: string, script: string): object => ({ name, image: "busybox:1.37", command: ["sh", "-c", script] })
 
-/** A cluster of one node in which these Pods have run for a while, and what it answers to a GET. */
+/** A one-node cluster in which these Pods have run for a while, and a function that sends it a GET. */
 function cluster(...made: readonly string[]): {
   readonly script: ClusterScript
   readonly get: (path: string, seconds?: number) => string
@@ -21,7 +21,7 @@ function cluster(...made: readonly string[]): {
   return { script, get }
 }
 
-it("a log is read in part: its end, what was said lately, with times, up to so many bytes", () => {
+it("a log can be read with tailLines, sinceTime, timestamps and limitBytes", () => {
   const { get } = cluster(
     pod("p", { containers: [says("main", "for i in 1 2 3 4; do echo line $i; sleep 1; done; echo -n 'no end'")] }),
   )
@@ -35,7 +35,7 @@ it("a log is read in part: its end, what was said lately, with times, up to so m
   expect(get("p/log?sinceTime=2026-01-01T12%3A00%3A16Z")).toBe("line 4\nno end")
 })
 
-it("what can't be read is refused in the words of the API server and of the kubelet", () => {
+it("invalid log requests get the API server's and the kubelet's real error messages", () => {
   const two = {
     containers: [says("a", "sleep 1000"), says("b", "exit 3")],
     initContainers: [says("first", "echo ready")],
@@ -77,7 +77,7 @@ it("what can't be read is refused in the words of the API server and of the kube
   `)
 })
 
-it("is asked of the node: where its kubelet is stopped that is told at once, where the machine is gone after a real dial's 30 s", () => {
+it("logs come from the node: a stopped kubelet fails immediately, and a crashed machine after the 30 s dial timeout", () => {
   const { script, get } = cluster(pod("p", { containers: [says("main", "echo hello; sleep 1000")] }))
   expect(get("p/log?tailLines=5")).toBe("hello\n")
   script.play("stop kubelet on node-1\nrun 1s")
@@ -99,7 +99,7 @@ it("is asked of the node: where its kubelet is stopped that is told at once, whe
   })
 })
 
-it("of the instance before is there as long as that is remembered", () => {
+it("the log of the previous container instance is available while it is retained", () => {
   const { script, get } = cluster(
     pod("p", { restartPolicy: "Always", containers: [says("main", "echo started at $(date +%s); sleep 2; exit 1")] }),
   )

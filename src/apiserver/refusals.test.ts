@@ -4,7 +4,7 @@ import { base64Url } from "../base/base64.ts"
 import type { HttpRequest } from "../net/http.ts"
 import { ApiWorld } from "../testing/apiserver.ts"
 
-// What a real 1.36 server answered to the same requests.
+// The expected responses are those of a real 1.36 server.
 
 const configMaps = "/api/v1/namespaces/default/configmaps"
 const deployments = "/apis/apps/v1/namespaces/default/deployments"
@@ -26,7 +26,7 @@ const none = "404 NotFound the server could not find the requested resource"
 const notAllowed = "405 MethodNotAllowed the server does not allow this method on the requested resource"
 const nobody = "404  404 page not found"
 
-test("paths at which nothing is are refused by whoever is nearest", () => {
+test("unknown paths and methods get the error of the closest handler", () => {
   expect(
     answersOf(new ApiWorld(), [
       ["GET", "/nope"],
@@ -68,7 +68,7 @@ test("paths at which nothing is are refused by whoever is nearest", () => {
   ])
 })
 
-test("objects of another kind are refused by what the server knows of theirs", () => {
+test("an object of the wrong kind gets an error that depends on whether its kind is registered", () => {
   expect(
     answersOf(new ApiWorld(), [
       ["POST", configMaps, { kind: "Pod", metadata: { name: "x" } }],
@@ -92,7 +92,7 @@ test("objects of another kind are refused by what the server knows of theirs", (
   )
 })
 
-test("a refusal warns, too", () => {
+test("an error response also carries warnings", () => {
   expect(
     answersOf(new ApiWorld(), [
       [
@@ -106,7 +106,7 @@ test("a refusal warns, too", () => {
   ])
 })
 
-test("a continuation that nobody gave is refused", () => {
+test("a forged or malformed continue token is rejected", () => {
   const token = (value: object): string => base64Url(JSON.stringify(value))
   const v = "meta.k8s.io/v1"
   expect(
@@ -133,7 +133,7 @@ test("a continuation that nobody gave is refused", () => {
   )
 })
 
-test("patches that are none are refused in the words of Go's decoder", () => {
+test("malformed patches are rejected with the messages of Go's decoder", () => {
   const world = new ApiWorld()
   world.object("POST", configMaps, { metadata: { name: "x" } })
   const [merge, strategic, json] = [

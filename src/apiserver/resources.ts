@@ -7,29 +7,29 @@ import type { Registry } from "../api/registry.ts"
 import { groupBy } from "../base/group.ts"
 import { derived, memoised } from "../base/memo.ts"
 
-/** A kind as the server serves it: with its place in the store. */
+/** A served kind, with its location in etcd. */
 export interface Resource {
-  /** "apps/v1/deployments": names it in the server's memory. */
+  /** The key of the resource in the server's state, such as "apps/v1/deployments". */
   readonly id: string
   readonly kind: Kind
   readonly name: GroupResource
-  /** "/registry/pods/": where its objects lie in the store, in the form of the kind that is stored. */
+  /** The etcd key prefix of its objects, such as "/registry/pods/". They are saved as the storage kind. */
   readonly prefix: string
 }
 
-/** The resources of a registry, by the place that paths and watchers name. */
+/** The resources of a registry, looked up by request path, id or etcd prefix. */
 export interface Resources {
   readonly registry: Registry
   of(info: Pick<RequestInfo, "apiGroup" | "apiVersion" | "resource">): Resource | undefined
   byId(id: string): Resource
   has(id: string): boolean
-  /** Those whose objects lie under a prefix: several where a kind has views. */
+  /** The resources stored under a prefix. There are several if a kind has views. */
   under(prefix: string): readonly Resource[]
 }
 
 export const registryRoot = "/registry/"
 
-/** Where CustomResourceDefinitions lie. */
+/** The etcd key prefix of CustomResourceDefinitions. */
 export const definitionsPrefix = `${registryRoot}apiextensions.k8s.io/customresourcedefinitions/`
 
 export function resourcesOf(registry: Registry): Resources {
@@ -62,7 +62,10 @@ export function resourcesOf(registry: Registry): Resources {
 
 const extended = new WeakMap<readonly ApiObject[], Resources>()
 
-/** These resources, and those that CustomResourceDefinitions make: nothing but what the definitions say, so that whoever runs a request again finds the same. */
+/**
+ * Adds the resources that CustomResourceDefinitions define. The result depends only on the definitions, so a replayed
+ * request sees the same resources.
+ */
 export function withDefined(resources: Resources, definitions: readonly ApiObject[]): Resources {
   if (definitions.length === 0) return resources
   const known = extended.get(definitions) ?? resourcesOf(defining.extend(resources.registry, definitions))
@@ -78,7 +81,10 @@ function storedKind(registry: Registry, kind: Kind): Kind {
   return stored
 }
 
-/** Groups whose resources lie under their bare name; all others have their group before it. (Upstream keeps a few under old names: nodes under "minions".) */
+/**
+ * Groups whose resources are stored without the group in their key. Upstream stores a few under legacy names, such as
+ * nodes under "minions".
+ */
 const bareGroups = [
   "",
   "apps",
@@ -99,13 +105,13 @@ const bareGroups = [
   "storage.k8s.io",
 ]
 
-/** Where the objects of a kind lie that a CustomResourceDefinition makes, whatever its group. */
+/** The etcd key prefix of a custom resource. It always includes the group. */
 export const customPrefix = (group: string, plural: string): string => `${registryRoot}${group}/${plural}/`
 
 const prefixOf = ({ group, plural, defined }: Kind): string =>
   bareGroups.includes(group) && !defined ? `${registryRoot}${plural}/` : customPrefix(group, plural)
 
-/** The prefix of the resource to which a key of the store belongs, or undefined where it is no object's. */
+/** The resource prefix of an etcd key, or undefined if the key does not belong to an object. */
 export const prefixOfKey = memoised((key): string | undefined => {
   if (!key.startsWith(registryRoot)) return undefined
   const end = key.indexOf("/", registryRoot.length)
@@ -113,15 +119,15 @@ export const prefixOfKey = memoised((key): string | undefined => {
   return end < 0 ? undefined : key.slice(0, (grouped ? key.indexOf("/", end + 1) : end) + 1)
 })
 
-/** The key of an object. */
+/** The etcd key of an object. */
 export const objectKey = ({ kind, prefix }: Resource, namespace: string, name: string): string =>
   kind.namespaced ? `${prefix}${namespace}/${name}` : prefix + name
 
-/** Where the objects of one namespace, or without one all of them, begin. */
+/** The etcd key prefix of one namespace's objects, or of all objects if the namespace is empty. */
 export const collectionKey = ({ kind, prefix }: Resource, namespace: string): string =>
   kind.namespaced && namespace ? `${prefix}${namespace}/` : prefix
 
-/** A stored object in the form of the resource. Objects that are stored as they are served are shared. */
+/** Converts a stored object to the served kind. Objects that need no conversion are shared. */
 export const serve = ({ kind: { view } }: Resource, object: ApiObject): ApiObject =>
   view ? viewer(view)(object) : object
 

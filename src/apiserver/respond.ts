@@ -16,10 +16,13 @@ import { countRequest } from "./prometheus.ts"
 
 const jsonHeaders = Object.freeze({ "content-type": "application/json" })
 
-/** The head of a watch. */
+/** The response head of a watch. */
 export const streamHead: HttpResponse = Object.freeze({ status: 200, headers: jsonHeaders, body: null })
 
-/** A request is done: its client is told, and so is the audit list. Gives the task of a request that the server has made itself. */
+/**
+ * Completes a request: sends the response and writes the audit entry. For a loopback request, returns its task and
+ * status code instead of responding.
+ */
 export function answered(
   state: ApiServerState,
   context: Context,
@@ -39,7 +42,7 @@ export function answered(
   return undefined
 }
 
-/** The request is no longer in flight. */
+/** Removes a request from the in-flight state. */
 export function forgetRequest(state: ApiServerState, flow: number, { stream, limit }: Origin): void {
   state.origins.delete(flow)
   if (stream) state.flowOfStream.delete(streamKey(stream))
@@ -53,7 +56,7 @@ export function responseOf(answer: Exclude<Answer, { type: "watching" }> | Statu
   return Object.freeze({ status: code, headers: headersOf(warnings, headers), body: body as Json })
 }
 
-/** The answer as text, for clients that would rather have YAML. */
+/** Serializes the response as YAML if the client prefers that. */
 function inYaml(response: HttpResponse, { headers }: HttpRequest): HttpResponse {
   const accept = headers["accept"] ?? ""
   if (!accept.includes(yamlType) || typeof response.body === "string") return response
@@ -75,7 +78,7 @@ function refusal(status: Status, warnings: readonly string[]): HttpResponse {
   })
 }
 
-/** Warnings as RFC 7234 has them: the code of a lasting one, nobody in particular, and the text. */
+/** Adds Warning headers in the RFC 7234 format: code 299 (persistent), no agent, and the text. */
 function headersOf(
   warnings: readonly string[],
   own: Readonly<Record<string, string>>,
@@ -85,7 +88,7 @@ function headersOf(
   return Object.keys(own).length > 0 ? { ...jsonHeaders, ...own } : jsonHeaders
 }
 
-/** The name that a create has given. */
+/** The name of the object in a response, which a create may have generated. */
 function nameOf(answer: Answer | Status): string {
   if (isFailure(answer) || answer.type !== "answer") return ""
   const { metadata } = (answer.body ?? {}) as Partial<ApiObject>
@@ -124,10 +127,10 @@ export function note(
   countRequest(state.audit.counts, info, code)
 }
 
-/** The name that a refused create would have given. */
+/** The name in the request body, for creates that were rejected. */
 const nameIn = ({ request }: Origin): string => (request.body as Partial<ApiObject> | undefined)?.metadata?.name ?? ""
 
-/** A refusal is a decision: it says what it refused. */
+/** Records a rejection as a decision, with its request and reason. */
 function explain(context: Context, { request, info }: Origin, { code = 500, reason, message = "" }: Status): void {
   context.because({
     say: "apiserver/refused",

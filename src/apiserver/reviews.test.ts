@@ -9,7 +9,7 @@ const statusOf = (object: ApiObject): unknown => {
   return message ?? status
 }
 
-test("whoever says who they are may do everything, others what is public; questions are answered and not kept", () => {
+test("access reviews allow authenticated users everything and anonymous users only public paths, and are not stored", () => {
   const world = new ApiWorld()
   const before = world.object("GET", "/api/v1/namespaces").metadata
   const ask = (kind: string, spec: object, path = access): unknown =>
@@ -39,7 +39,7 @@ test("whoever says who they are may do everything, others what is public; questi
   expect(world.object("GET", "/api/v1/namespaces").metadata).toEqual(before)
 })
 
-test("who asks, and whose a token is", () => {
+test("SelfSubjectReview identifies the caller, and TokenReview the user of a token", () => {
   const world = new ApiWorld()
   world.account()
   expect(world.object("POST", `${identity}/selfsubjectreviews`, {})).toMatchObject({

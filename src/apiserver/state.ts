@@ -15,28 +15,28 @@ import type { ApiServerConfig } from "./config.ts"
 import { noProxies, type Proxies } from "./nodes/proxies.ts"
 import type { Origin, OwnRequest } from "./origin.ts"
 
-/** An API server's memory. All that must outlive the process is in the store. */
+/** An API server's in-memory state. Everything that must outlive the process is in etcd. */
 export interface ApiServerState {
   readonly config: ApiServerConfig
   readonly net: Sockets
   readonly flows: Flows
   readonly etcd: EtcdClient
   readonly feed: Feed
-  /** By the prefix under which the resource is stored. A record's Tables are cloned at a checkpoint. */
+  /** Keyed by the resource's etcd prefix. Checkpoints clone the Tables inside a record. */
   readonly caches: Record<string, ResourceCache>
-  /** The CustomResourceDefinitions among them. */
+  /** The cached CustomResourceDefinitions. */
   definitions: readonly ApiObject[]
-  /** The roles, bindings, webhooks and policies among them. */
+  /** The cached roles, bindings, webhooks and policies. */
   access: AccessSnapshot
   readonly podsByNode: PodsByNode
   readonly watchers: Watchers
   readonly audit: Audit
-  /** Who waits for the answer of a flow. */
+  /** The origin of each flow's request. */
   readonly origins: Table<number, Origin>
   /** The flow of each request that is being served, by connection and stream. */
   readonly flowOfStream: Table<string, number>
   readonly inFlight: { reading: number; writing: number }
-  /** The flow for which a flow works, and the answers that such a flow still waits for. */
+  /** The parent of each child flow. The next two fields hold each parent's children and their results so far. */
   readonly parentOf: Table<number, number>
   readonly gatherings: Table<number, Gathering>
   readonly answersOfParts: Table<number, unknown>
@@ -49,41 +49,41 @@ export interface ApiServerState {
   etcdError?: string
 }
 
-/** The flows that do a part of another flow's work each, and how many of them are not done. */
+/** The child flows of one parent, and how many are still running. */
 export interface Gathering {
   readonly flows: readonly number[]
   readonly left: number
 }
 
-/** The store's lease on which events hang that are written about now. */
+/** The etcd lease that new Events are attached to. */
 export interface EventLease {
   id: LeaseId
   grantedAt: Micros
   attached: number
 }
 
-/** What the server does on its own account. */
+/** The state of the server's background tasks. */
 export interface Upkeep {
-  /** Its own Lease: its name, who holds it, and how far it is. */
+  /** The server's identity Lease: its name, its holder and the current step. */
   readonly identity: string
   readonly holder: string
   step: "none" | "release" | "create" | "renew"
   failures: number
-  /** etcd's version of the key by which API servers take turns to compact, and the revision of that time. */
+  /** The version of the etcd key that API servers use to take turns compacting, and the revision at that turn. */
   compactionTurn: number
   compactionRevision: number
-  /** What is still to be asked for so that Services have their addresses and nobody else; the first is under way. */
+  /** Queued requests that repair IPAddress objects. The first is in flight. */
   repairs: readonly OwnRequest[]
-  /** By the name of a CustomResourceDefinition: what was last done about it. */
+  /** The latest work for each CustomResourceDefinition, by name. */
   definitions: Readonly<Record<string, Care>>
-  /** Node ports that are listed as in use and that no Service has: at how many looks that was so. */
+  /** Allocated node ports that no Service uses, with the number of checks that found them unused. */
   unusedPorts: Readonly<Record<string, number>>
 }
 
-/** What a server does for a definition: once for each state that it finds it in. */
+/** The work for one observed state of a CRD. It is done once per state. */
 export interface Care {
   readonly found: string
-  /** What is still to be asked for; the first is under way. */
+  /** Queued requests. The first is in flight. */
   readonly requests: readonly OwnRequest[]
 }
 

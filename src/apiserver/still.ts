@@ -12,16 +12,19 @@ import { formed, formOf, isForm } from "./forms.ts"
 import { negotiate } from "./negotiate.ts"
 import type { Resource, Resources } from "./resources.ts"
 
-/** Objects that stand still: those of a store between two events, or a test's. */
+/** A fixed set of objects: etcd's contents between two events, or a test fixture. */
 export interface StillObjects {
-  /** "" where there is none. */
+  /** "" if there is none. */
   readonly revision: string
-  /** In key order; of all namespaces where none is named. */
+  /** In key order. An empty namespace means all namespaces. */
   under(resource: Resource, namespace: string): readonly ApiObject[]
   at(resource: Resource, namespace: string, name: string): ApiObject | undefined
 }
 
-/** Answers who only reads as a server would that holds these objects: discovery, an object, or a list by labels and fields, as they are or in the form that is asked for. */
+/**
+ * Serves a read-only request from a snapshot, as an API server would: discovery, gets, and lists with label and field
+ * selectors, in any output format.
+ */
 export function answerStill(
   resources: Resources,
   objects: StillObjects,

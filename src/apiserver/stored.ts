@@ -3,16 +3,16 @@ import type { Json } from "../base/json.ts"
 import type { KeyValue } from "../etcd/key-value.ts"
 
 /**
- * Objects lie in the store without their resourceVersion, which is the revision of their key. Giving it back costs two small records;
- * it is done once for each version, and everyone shares the result.
+ * etcd stores objects without their resourceVersion, which is the revision of their key. Adding it back allocates two
+ * small records, so it is done once per version and the result is shared.
  */
 const objects = new WeakMap<object, ApiObject>()
 
-/** The object that a key of the store holds. */
+/** The object in an etcd key-value pair. */
 export const objectOf = ({ value, modRevision }: KeyValue): ApiObject =>
   withRevision(value as unknown as ApiObject, modRevision)
 
-/** What was written, as everyone sees it from `revision` on. */
+/** A stored value with `revision` as its resourceVersion. The result is cached. */
 export function withRevision(value: ApiObject, revision: number): ApiObject {
   const known = objects.get(value)
   const resourceVersion = String(revision)
@@ -22,13 +22,14 @@ export function withRevision(value: ApiObject, revision: number): ApiObject {
   return object
 }
 
-/** A version of an object under another revision: what a deletion shows. */
+/** A copy of an object with another resourceVersion, as a deletion returns it. */
 export const atRevision = (value: ApiObject, resourceVersion: string): ApiObject =>
   Object.freeze({ ...value, metadata: Object.freeze({ ...value.metadata, resourceVersion }) })
 
 /**
- * A draft without what the store does not keep; it is not to be changed any more. (Made anew and not with `delete`, which would leave
- * V8 a hash table: all who copy, hash or read the object later gain, 10 % of an idle cluster of 1,000 nodes.)
+ * Strips the fields that etcd does not store. The draft must not be modified afterwards. It builds a new object because
+ * `delete` would switch V8 to dictionary mode and slow down every later copy, hash and read, by 10 % in an idle cluster
+ * of 1,000 nodes.
  */
 export function toValue(draft: ApiObject): Json {
   const { resourceVersion: _revision, selfLink: _link, ...metadata } = draft.metadata

@@ -22,7 +22,7 @@ import type { ApiServerState } from "./state.ts"
 
 const noInfo: RequestInfo = requestInfo("GET", "/")
 
-/** A request has come over the network. */
+/** Accepts a request from the network. */
 export function accept(
   driver: ApiDriver,
   state: ApiServerState,
@@ -71,7 +71,7 @@ const impersonation = "Impersonation"
 const authenticationStep = (by: string, outcome: RequestStep["outcome"], detail: string): RequestStep =>
   Object.freeze({ stage: "authentication", by, outcome, detail })
 
-/** The server makes a request itself; its answer goes to the task. */
+/** Sends a loopback request. The response goes to the named task. */
 export function submitOwn(
   driver: ApiDriver,
   state: ApiServerState,
@@ -116,10 +116,10 @@ function readInfo({ method, path }: HttpRequest): RequestInfo | Status {
   }
 }
 
-/** What may last long, as watches do. */
+/** Subresources whose requests are long-running, like watches. */
 const longRunning: readonly string[] = ["attach", "exec", "log", "portforward", "proxy"]
 
-/** What lasts long is counted nowhere. */
+/** Long-running requests count towards no in-flight limit. */
 function limitOf({ verb, subresource, isResourceRequest }: RequestInfo): Origin["limit"] {
   if (verb === "watch" || verb === "proxy" || longRunning.includes(subresource)) return "none"
   return !isResourceRequest || verb === "get" || verb === "list" ? "reading" : "writing"
@@ -151,7 +151,7 @@ function refuse(
   respond(context, state.net, stream, responseOf(deepFreeze(status)))
 }
 
-/** A client gave up or is gone: its request ends, though what it asked of the store may still be done. */
+/** Ends the request of a client that cancelled or disconnected. A write already sent to etcd may still succeed. */
 export function cancelled(driver: ApiDriver, state: ApiServerState, context: Context, stream: Handle): void {
   dropProxy(state, context, stream)
   const flow = state.flowOfStream.get(streamKey(stream))

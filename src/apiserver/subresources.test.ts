@@ -9,7 +9,7 @@ const deployments = "/apis/apps/v1/namespaces/default/deployments"
 const template = { metadata: { labels: { app: "web" } }, spec: { containers: [{ name: "c", image: "nginx" }] } }
 const merge = "application/merge-patch+json"
 
-/** A refusal as "code reason: message". */
+/** Formats an error as "code reason: message". */
 function refusal(body: unknown): string {
   const { code, reason, message } = body as Status
   return `${code} ${reason}: ${message}`
@@ -32,7 +32,7 @@ describe("the scale of a Deployment", () => {
     return world
   }
 
-  it("says how many are wanted and there are, and which", () => {
+  it("reports the desired replicas, current replicas and selector", () => {
     const world = open()
     const { metadata } = world.object("GET", `${deployments}/web`)
     const { name, namespace, uid, resourceVersion, creationTimestamp } = metadata
@@ -45,7 +45,7 @@ describe("the scale of a Deployment", () => {
     })
   })
 
-  it("is changed by PUT and by each kind of patch, and the Deployment with it", () => {
+  it("can be changed by PUT and every patch type, which updates the Deployment", () => {
     const world = open()
     const replicas = (): unknown => {
       const { spec, metadata } = world.object("GET", `${deployments}/web`) as ApiObject & { spec: { replicas: number } }
@@ -71,7 +71,7 @@ describe("the scale of a Deployment", () => {
     expect(replicas()).toEqual([4, 4])
   })
 
-  it("is refused in the words of a real server", () => {
+  it("rejects invalid requests with a real server's messages", () => {
     const world = open()
     const put = (metadata: object, spec: object = { replicas: 1 }): string =>
       refusal(
@@ -138,7 +138,7 @@ describe("an eviction", () => {
     return world
   }
 
-  it("says why the Pod goes, and deletes it with its grace", () => {
+  it("adds the DisruptionTarget condition and deletes the Pod with its grace period", () => {
     const world = open({ nodeName: "node-1" })
     expect(world.ask("POST", `${core}/pods/web/eviction?dryRun=All`, eviction("web")).status).toBe(201)
     expect((world.object("GET", `${core}/pods/web`) as Pod).metadata.deletionTimestamp).toBeUndefined()
@@ -158,7 +158,7 @@ describe("an eviction", () => {
     expect(world.ask("POST", `${core}/pods/web/eviction`, eviction("web")).status).toBe(201)
   })
 
-  it("is refused in the words of a real server", () => {
+  it("is rejected with a real server's messages", () => {
     const world = open()
     const { metadata } = world.object("GET", `${core}/pods/web`)
     expect([
@@ -175,7 +175,7 @@ describe("an eviction", () => {
   })
 })
 
-describe("an eviction that a disruption budget is about", () => {
+describe("an eviction under a disruption budget", () => {
   const budgets = "/apis/policy/v1/namespaces/default/poddisruptionbudgets"
   const healthy = {
     currentHealthy: 2,
@@ -191,7 +191,7 @@ describe("an eviction that a disruption budget is about", () => {
     spec: { minAvailable: 1, selector: {}, ...more },
   })
 
-  /** Two Pods that run, the first of which may be ready, and a budget with a status. */
+  /** Two running Pods, ready or not, and a budget with the given status. */
   function open(
     status: object,
     { isReady = true, more = {} }: { readonly isReady?: boolean; readonly more?: object } = {},
@@ -224,7 +224,7 @@ describe("an eviction that a disruption budget is about", () => {
       metadata: { name },
     })
 
-  it("is counted at once, so that two can't both be the last one", () => {
+  it("is counted immediately, so two evictions cannot both use the last allowed disruption", () => {
     const world = open(healthy)
     expect(evict(world, "web", "?dryRun=All").status).toBe(201)
     expect(evict(world, "web").status).toBe(201)
@@ -247,7 +247,7 @@ describe("an eviction that a disruption budget is about", () => {
 
   it.each([
     [
-      "nobody to spare",
+      "no disruptions left",
       { ...healthy, currentHealthy: 1, disruptionsAllowed: 0 },
       "The disruption budget all needs 1 healthy pods and has 1 currently",
     ],
@@ -273,13 +273,13 @@ describe("an eviction that a disruption budget is about", () => {
       },
       "The disruption budget all does not allow evicting pods currently because it failed sync: no",
     ],
-  ])("is refused with %s", (_why, status, message) => {
+  ])("is rejected with %s", (_why, status, message) => {
     expect(evict(open(status), "web").body).toMatchObject({
       details: { causes: [{ reason: "DisruptionBudget", message }] },
     })
   })
 
-  it("is let go uncounted where the Pod is not ready and enough others are, or the budget says so", () => {
+  it("is allowed without being counted for an unready Pod if enough others are healthy or the policy is AlwaysAllow", () => {
     const enough = open({ ...healthy, currentHealthy: 1, disruptionsAllowed: 0 }, { isReady: false })
     expect(evict(enough, "web").status).toBe(201)
     const few = { ...healthy, currentHealthy: 0, disruptionsAllowed: 0 }
@@ -289,7 +289,7 @@ describe("an eviction that a disruption budget is about", () => {
     ).toBe(201)
   })
 
-  it("is refused where two budgets count the Pod", () => {
+  it("is rejected if two budgets select the Pod", () => {
     const world = open(healthy)
     world.object("POST", budgets, budget("another"))
     expect(evict(world, "web").body).toMatchObject({
@@ -304,7 +304,7 @@ describe("a token of a ServiceAccount", () => {
   const claimsOf = ({ status }: TokenRequest): Record<string, unknown> =>
     JSON.parse(Buffer.from(status?.token?.split(".")[1] ?? "", "base64url").toString()) as Record<string, unknown>
 
-  it("has the claims of a real one, and says that nobody signed it", () => {
+  it("has a real token's claims, and is marked as unsigned", () => {
     const world = new ApiWorld()
     world.account()
     const request = world.object("POST", path, { spec: {} }) as TokenRequest
@@ -322,7 +322,7 @@ describe("a token of a ServiceAccount", () => {
     expect(Date.parse(request.status?.expirationTimestamp as unknown as string) / 1000).toBe(exp)
   })
 
-  it("ends with the Pod for which a kubelet asks, and outlives its time by a year", () => {
+  it("is bound to the Pod when a kubelet requests it, and its expiry is extended to a year", () => {
     const world = new ApiWorld()
     world.account()
     const pod = world.object("POST", `${core}/pods`, {

@@ -5,7 +5,10 @@ import { badRequest } from "../api/status.ts"
 import type { Exchange } from "./exchange.ts"
 import { placeOf } from "./exchange.ts"
 
-/** Makes a decoded body a draft of the resource's kind, in the path's namespace; or says why it does not belong there. */
+/**
+ * Turns a decoded body into a draft of the resource's kind in the path's namespace. Returns a Status if its name or
+ * namespace contradicts the path.
+ */
 export function draftFrom(exchange: Exchange, draft: ApiObject): ApiObject | Status {
   const { kind } = exchange.resource
   draft.kind = kind.kind
@@ -27,7 +30,7 @@ export function draftFrom(exchange: Exchange, draft: ApiObject): ApiObject | Sta
   return draft
 }
 
-/** What the server says about every new object (apiserver's rest.BeforeCreate). */
+/** Sets the system fields of a new object (apiserver's rest.BeforeCreate). */
 export function fillForCreate({ metadata }: ApiObject, uid: string, now: Instant): void {
   delete metadata.deletionTimestamp
   delete metadata.deletionGracePeriodSeconds
@@ -37,7 +40,10 @@ export function fillForCreate({ metadata }: ApiObject, uid: string, now: Instant
 
 const kept = ["uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds"] as const
 
-/** What an update may leave out or, as with times, cannot change (rest.BeforeUpdate, ValidateObjectMetaUpdate). */
+/**
+ * Copies the system fields that an update may omit or, like timestamps, cannot change (rest.BeforeUpdate,
+ * ValidateObjectMetaUpdate).
+ */
 export function fillForUpdate({ metadata }: ApiObject, { metadata: old }: ApiObject): void {
   metadata.resourceVersion = old.resourceVersion as string
   metadata.uid ||= old.uid as string
@@ -49,7 +55,7 @@ export function fillForUpdate({ metadata }: ApiObject, { metadata: old }: ApiObj
   }
 }
 
-/** 128 drawn bits as a random UUID (RFC 9562, version 4). */
+/** Formats 128 random bits as a UUID (RFC 9562, version 4). */
 export function uuid(words: readonly [number, number, number, number]): string {
   const hex = words.map((word) => word.toString(16).padStart(8, "0")).join("")
   const variant = "89ab"[Number.parseInt(hex[16] as string, 16) & 3] as string

@@ -43,7 +43,7 @@ function take(world: ApiWorld, said: Step, at: Micros): void {
   else if (said.type === "kill etcd") world.fault("etcd", "process/kill", at)
 }
 
-/** A client that watches, is cut off at times, and goes on from the last resourceVersion it has seen. */
+/** A watch client that reconnects from the last resourceVersion it saw. */
 class Follower {
   readonly seen: WatchEvent[] = []
   readonly #world: ApiWorld
@@ -74,7 +74,7 @@ class Follower {
   }
 }
 
-it("a watch from a revision sees every later change once and in order, whatever is written, cut off or killed", () => {
+it("a watch from a revision sees every later change once and in order, despite disconnects and etcd crashes", () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000 }), fc.array(step, { minLength: 5, maxLength: 60 }), (seed, steps) => {
       const world = new ApiWorld({ seed, config: { auditMax: 10_000 } })
@@ -102,7 +102,10 @@ it("a watch from a revision sees every later change once and in order, whatever 
   )
 })
 
-/** The list that the events make, if each is what it says: nothing added twice, changed or deleted unseen. */
+/**
+ * Rebuilds the list from the events, and asserts that no object is added twice, or modified or deleted before it is
+ * added.
+ */
 function replay(events: readonly WatchEvent[]): unknown {
   const known = new Map<string, ApiObject>()
   for (const { type, object } of events) {

@@ -25,7 +25,7 @@ function world(config = {}): ApiWorld {
 }
 
 describe("a watch", () => {
-  it("without a resourceVersion, or from 0, begins with all there is", () => {
+  it("without a resourceVersion, or from 0, starts with all existing objects", () => {
     const api = world()
     const [without, zero] = [
       api.send("GET", `${leases}?watch=1`),
@@ -37,7 +37,7 @@ describe("a watch", () => {
     expect(api.response(zero)).toMatchObject({ status: 200, body: null })
   })
 
-  it("from a revision tells what came after it, once and in order", () => {
+  it("from a revision sends later changes once and in order", () => {
     const api = world()
     api.object("PATCH", `${leases}/a`, { spec: { holderIdentity: "x" } }, merge)
     const [fromFirst, fromSecond] = [
@@ -51,7 +51,7 @@ describe("a watch", () => {
     expect(lines(api, fromSecond)).toEqual(["MODIFIED a 17", "DELETED b 18"])
   })
 
-  it("from a revision that is still to come tells nothing of earlier ones", () => {
+  it("from a future revision skips the changes up to it", () => {
     const api = world()
     const n = api.send("GET", `${leases}?watch=1&resourceVersion=18`)
     api.run(0.1)
@@ -60,7 +60,7 @@ describe("a watch", () => {
     expect(lines(api, n)).toEqual(["ADDED e 19"])
   })
 
-  it("with sendInitialEvents tells where the beginning ends", () => {
+  it("with sendInitialEvents marks the end of the initial events", () => {
     const api = world()
     const n = api.send(
       "GET",
@@ -72,7 +72,7 @@ describe("a watch", () => {
       kind: "Lease",
       metadata: { annotations: { "k8s.io/initial-events-end": "true" } },
     })
-    // Whoever wants no bookmarks is not told.
+    // Without allowWatchBookmarks there is no such bookmark.
     const silent = api.send("GET", `${leases}?watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan`)
     const late = api.send(
       "GET",
@@ -84,7 +84,7 @@ describe("a watch", () => {
     expect(api.got.at(-1)).toMatchObject({ n: late, what: "ended" })
   })
 
-  it("is refused where what it asks for does not go together", () => {
+  it("is rejected if its options conflict", () => {
     const api = world()
     const refused = (query: string): string => {
       const { status, body } = api.ask("GET", `${leases}?watch=1&${query}`)
@@ -107,7 +107,7 @@ describe("a watch", () => {
     ])
   })
 
-  it("sees with a selector how objects come into sight and go out of it", () => {
+  it("with a selector reports objects that start or stop matching as ADDED and DELETED", () => {
     const api = world()
     const n = api.send("GET", `${leases}?watch=1&resourceVersion=0&labelSelector=half%3D2`)
     api.run(0.1)
@@ -125,7 +125,7 @@ describe("a watch", () => {
     expect(api.events(n).at(-1)?.object.metadata.labels).toEqual({ half: "2" })
   })
 
-  it("of one name, one namespace or one node is not told of others", () => {
+  it("scoped to a name or a namespace gets no other events", () => {
     const api = world()
     const named = api.send("GET", `${leases}?watch=1&resourceVersion=16&fieldSelector=metadata.name%3Da`)
     const elsewhere = api.send("GET", `${leases.replace("default", "kube-public")}?watch=1&resourceVersion=16`)
@@ -141,7 +141,7 @@ describe("a watch", () => {
     expect(lines(api, everywhere)).toEqual(["MODIFIED a 17", "MODIFIED b 18"])
   })
 
-  it("by a node's name sees its Pods come, change and go", () => {
+  it("by node name sees that node's Pods added, modified and deleted", () => {
     const api = world()
     const pods = "/api/v1/namespaces/default/pods"
     const pod = (name: string, nodeName: string): object => ({
@@ -160,7 +160,7 @@ describe("a watch", () => {
     expect(lines(api, n)).toEqual(["ADDED here 18", "MODIFIED here 20", "DELETED here 21"])
   })
 
-  it("of a kind with two names tells the same under both", () => {
+  it("of a kind served in two groups sends the same event in both", () => {
     const api = world()
     const [core, grouped] = ["/api/v1/events", "/apis/events.k8s.io/v1/events"].map((path) =>
       api.send("GET", `${path}?watch=1&resourceVersion=16`),
@@ -188,7 +188,7 @@ describe("a watch", () => {
     )
   })
 
-  it("gets a bookmark every minute if it wants, and ends when its time is up", () => {
+  it("gets a bookmark every minute if it allows them, and ends at its timeout", () => {
     const api = world()
     const [marked, plain] = [true, false].map((bookmarks) =>
       api.send("GET", `${leases}?watch=1&resourceVersion=16&timeoutSeconds=130&allowWatchBookmarks=${bookmarks}`),
@@ -207,7 +207,7 @@ describe("a watch", () => {
     expect(api.server.watchers.byId.size).toBe(0)
   })
 
-  it("from a revision that is forgotten is told so, and ends", () => {
+  it("from an expired revision gets a 410 and ends", () => {
     const api = world({ historyMin: 3, historyMicros: 1_000_000 })
     for (let i = 0; i < 12; i++) {
       api.object("PATCH", `${leases}/a`, { spec: { holderIdentity: `x${i}` } }, merge)
@@ -229,7 +229,7 @@ describe("a watch", () => {
     expect(api.got.at(-1)).toMatchObject({ n, what: "ended" })
   })
 
-  it("hears all changes of one instant in one message", () => {
+  it("gets simultaneous changes in one message", () => {
     const api = world()
     const n = api.send("GET", `${leases}?watch=1&resourceVersion=16`)
     api.run(0.1)
@@ -239,11 +239,11 @@ describe("a watch", () => {
     const messages = api.got
       .filter((got) => got.n === n && got.what === "events")
       .map(({ value }) => (value as WatchEvent[]).length)
-    // The first is synced alone; what came meanwhile shares the next sync.
+    // The first write is synced alone, and those that arrive meanwhile share the next sync.
     expect(messages).toEqual([1, 2])
   })
 
-  it("outlives the store's end, and goes on without a gap", () => {
+  it("survives an etcd restart without a gap", () => {
     const api = world()
     const n = api.send("GET", `${leases}?watch=1&resourceVersion=16`)
     api.run(0.1)
@@ -255,7 +255,7 @@ describe("a watch", () => {
     expect(api.got.filter((got) => got.n === n && got.what !== "events").length).toBe(1)
   })
 
-  it("breaks with its server; what it missed it is told only by a new list", () => {
+  it("breaks when its server is killed, and the client must relist", () => {
     const api = world()
     const n = api.send("GET", `${leases}?watch=1&resourceVersion=15`)
     api.run(0.1)

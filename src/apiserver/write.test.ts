@@ -24,7 +24,10 @@ const at = (object: ApiObject, resourceVersion: string): ApiObject => ({
   metadata: { ...object.metadata, resourceVersion },
 })
 
-/** Serves one request whose server's cache is behind its store, as with several API servers; gives what it asked and the answer. */
+/**
+ * Serves one request on a server whose cache lags etcd, as happens with several API servers. Returns its server calls
+ * and the result.
+ */
 function serve(
   method: "PUT" | "DELETE",
   body: object | undefined,
@@ -82,11 +85,11 @@ function serve(
   }
 }
 
-describe("a write whose server's cache is behind", () => {
+describe("a write on a server with a stale cache", () => {
   const old = at(stored("x"), "5")
   const store = { value: stored("y"), revision: 7 }
 
-  it("is not refused for what only the cache says", () => {
+  it("is not rejected based on the cache alone", () => {
     const { asked, answer } = serve("PUT", at(stored("z"), "7"), old, store)
     expect(answer).toMatchObject({
       code: 200,
@@ -100,7 +103,7 @@ describe("a write whose server's cache is behind", () => {
     expect(serve("DELETE", undefined, null, store).answer).toMatchObject({ code: 200 })
   })
 
-  it("does not take what the cache says for unchanged", () => {
+  it("is not treated as a no-op based on the cache alone", () => {
     expect(serve("PUT", at(stored("x"), "5"), old, store).answer).toMatchObject({ code: 409 })
     expect(serve("PUT", at(stored("y"), "7"), old, store).answer).toMatchObject({
       code: 200,
@@ -108,13 +111,13 @@ describe("a write whose server's cache is behind", () => {
     })
   })
 
-  it("conflicts in the store, and is decided again", () => {
+  it("is retried after a conflict in etcd", () => {
     const { asked, answer } = serve("DELETE", undefined, old, store)
     expect(answer).toMatchObject({ code: 200, body: { status: "Success" } })
     expect(asked.filter((type) => type === "txn").length).toBe(2)
   })
 
-  it("costs one question where the cache is right", () => {
+  it("needs one etcd request if the cache is current", () => {
     const { asked } = serve("PUT", at(stored("z"), "7"), at(stored("y"), "7"), store)
     expect(asked).toEqual(["sleep", "step", "cached", "instant", "txn"])
   })

@@ -4,10 +4,10 @@ import { connect, type TLSSocket } from "node:tls"
 import { afterEach, beforeEach, expect, it } from "vitest"
 import { Serving, until } from "./fixtures/serving.ts"
 
-// Whatever one client does, the others are answered and nothing stays behind.
+// A misbehaving client must not affect other clients or leak resources.
 
 let serving: Serving
-// On a busy machine a good client needs a second or two for its handshake.
+// On a busy machine, even a well-behaved client needs a second or two for its handshake.
 const limits = {
   open: 40,
   headersMillis: 1_000,
@@ -33,7 +33,7 @@ const big = (
   body: { metadata: { name }, data: { text: "x".repeat(characters) } },
 })
 
-/** A connection of which the test says every byte. */
+/** Opens a raw TLS connection, so that the test controls every byte. */
 async function dialed(): Promise<TLSSocket> {
   const socket = connect({ port: serving.port, host: "127.0.0.1", rejectUnauthorized: false })
   socket.on("error", () => {})
@@ -41,7 +41,7 @@ async function dialed(): Promise<TLSSocket> {
   return socket
 }
 
-/** All that a connection says until it is closed. */
+/** Reads a connection until it is closed. */
 async function saidBy(socket: Socket): Promise<string> {
   let said = ""
   socket.setEncoding("utf8").on("data", (piece: string) => (said += piece))
@@ -52,7 +52,7 @@ async function saidBy(socket: Socket): Promise<string> {
 const head = (method: string, path: string, ...more: readonly string[]): string =>
   [`${method} ${path} HTTP/1.1`, "Host: x", "Authorization: Bearer admin-token", ...more, "", ""].join("\r\n")
 
-/** What the gateway and the API server have in their memories, as far as it is looked at here. */
+/** The parts of the gateway's and the API server's state that these tests inspect. */
 interface Memory {
   readonly net: { readonly calls: Sized }
   readonly open: Sized
@@ -69,7 +69,7 @@ function memoryOf(host: string, name: string): Memory {
   return actors?.find((actor) => actor?.name === name)?.state as Memory
 }
 
-/** Whether nothing of any request is left anywhere. */
+/** Waits until no request, connection or buffer remains. */
 async function nothingLeft(): Promise<void> {
   serving.agent.destroy()
   await until(
@@ -82,10 +82,10 @@ async function nothingLeft(): Promise<void> {
   )
 }
 
-/** The API server watches nobody but itself. */
+/** The number of open watches on the API server. */
 const watches = (): number => memoryOf("control-plane", "kube-apiserver").watchers.byId.size
 
-it("forgets clients that are killed in the middle of anything", async () => {
+it("cleans up after clients that disconnect during a watch, a read or an upload", async () => {
   const before = watches()
   const sockets: TLSSocket[] = []
   for (let i = 0; i < 8; i++) {
@@ -105,7 +105,7 @@ it("forgets clients that are killed in the middle of anything", async () => {
   await nothingLeft()
 })
 
-it("cuts a watch whose client does not read, and no other", async () => {
+it("closes only the watch whose client does not read", async () => {
   const slow = await dialed()
   slow.write(head("GET", watch))
   const quick = await serving.open(watch)
@@ -115,7 +115,7 @@ it("cuts a watch whose client does not read, and no other", async () => {
   slow.pause()
   for (let i = 0; i < 30; i++) {
     expect((await serving.ask(configMaps, big(`big-${i}`, 900_000))).status).toBe(201)
-    // On a busy machine whoever reads needs time for it.
+    // On a busy machine the reading client needs time to keep up.
     await until("the quick one to have read it", () => read > (i + 1) * 900_000)
   }
   await until("the end of the slow one", () => serving.cluster.open === 1)
@@ -124,7 +124,7 @@ it("cuts a watch whose client does not read, and no other", async () => {
   await nothingLeft()
 })
 
-it("cuts watches before too much is held for all of them together", async () => {
+it("closes watches before their combined backlog grows too large", async () => {
   const slow = await Promise.all([0, 0, 0, 0, 0, 0].map(dialed))
   for (const socket of slow) socket.write(head("GET", watch))
   await until("the watches", () => serving.cluster.open === slow.length)
@@ -141,9 +141,9 @@ it("cuts watches before too much is held for all of them together", async () => 
 })
 
 it.each([
-  ["announced", { "content-length": String(4_000_000) }],
-  ["in pieces", { "transfer-encoding": "chunked" }],
-])("refuses a giant body that comes %s by name", async (_, headers) => {
+  ["with a Content-Length", { "content-length": String(4_000_000) }],
+  ["in chunks", { "transfer-encoding": "chunked" }],
+])("rejects an oversized body that is sent %s with a 413", async (_, headers) => {
   const { status, body, headers: said } = await serving.ask(configMaps, { ...big("giant", 4_000_000), headers })
   expect([status, body["reason"], body["message"]]).toEqual([
     413,
@@ -154,7 +154,7 @@ it.each([
   await nothingLeft()
 })
 
-it("warns of fields whose names no header holds as they are, and goes on", async () => {
+it("warns about fields whose names are not valid in a header, and keeps serving", async () => {
   const { status, headers } = await serving.ask(configMaps, {
     method: "POST",
     body: { metadata: { name: "odd" }, "日\u007fé": 1 },
@@ -167,7 +167,7 @@ it("warns of fields whose names no header holds as they are, and goes on", async
   await nothingLeft()
 })
 
-it("asks those who come when too much is open to come again, and lets those go on that are there", async () => {
+it("returns 429 when too many requests are open, and keeps the open ones", async () => {
   const opened = await Promise.all(Array.from({ length: limits.open }, () => serving.open(watch)))
   const { status, body, headers } = await serving.ask("/readyz")
   expect([status, body["reason"], headers["retry-after"]]).toEqual([429, "TooManyRequests", "1"])
@@ -178,7 +178,7 @@ it("asks those who come when too much is open to come again, and lets those go o
   await nothingLeft()
 })
 
-it("takes no more where many send too much together, and tells the one with whom it became too much", async () => {
+it("returns 429 to the client whose body exceeds the shared memory limit", async () => {
   const sending =
     head("POST", configMaps, "Content-Type: application/json", "Content-Length: 2500000") + "{".padEnd(2_200_000)
   const [first, second] = [await dialed(), await dialed()]
@@ -192,7 +192,7 @@ it("takes no more where many send too much together, and tells the one with whom
   await nothingLeft()
 })
 
-it("closes a connection that is one too many", async () => {
+it("closes connections beyond the limit", async () => {
   const sockets = await Promise.all(Array.from({ length: limits.connections }, dialed))
   const one = connect({ port: serving.port, host: "127.0.0.1", rejectUnauthorized: false })
   expect(
@@ -210,14 +210,14 @@ it("closes a connection that is one too many", async () => {
   await nothingLeft()
 })
 
-it("answers a body that never ends with 408", async () => {
+it("returns 408 for a body that never ends", async () => {
   const socket = await dialed()
   socket.write(head("POST", configMaps, "Content-Type: application/json", "Content-Length: 100") + '{"meta')
   expect(await saidBy(socket)).toMatch(/^HTTP\/1\.1 408 /)
   await nothingLeft()
 })
 
-it("answers headers that never end, are too long or are none with 408, 431 and 400", async () => {
+it("returns 408, 431 and 400 for unfinished, oversized and malformed headers", async () => {
   const [late, long, garbage] = [await dialed(), await dialed(), await dialed()]
   late.write("GET /readyz HTTP/1.1\r\nHost: x\r\n")
   long.write(head("GET", `/${"x".repeat(limits.headerBytes)}`))
@@ -228,7 +228,7 @@ it("answers headers that never end, are too long or are none with 408, 431 and 4
   await nothingLeft()
 })
 
-it("lets go of those who never get as far as HTTP", async () => {
+it("drops connections that never complete a TLS handshake", async () => {
   const [silent, garbage, plain] = [0, 0, 0].map(() =>
     connectPlainly(serving.port, "127.0.0.1").on("error", () => {}),
   ) as [Socket, Socket, Socket]
@@ -240,11 +240,11 @@ it("lets go of those who never get as far as HTTP", async () => {
 })
 
 it.each<[string, string, number, string]>([
-  ["a body that is no JSON", '{"metadata":', 400, "BadRequest"],
-  ["a body that is a text", '"web"', 400, "BadRequest"],
+  ["a body that is not JSON", '{"metadata":', 400, "BadRequest"],
+  ["a body that is a JSON string", '"web"', 400, "BadRequest"],
   ["bytes", "\0\xff\xfe", 400, "BadRequest"],
-  ["nothing", "", 400, "BadRequest"],
-])("says what is wrong with %s", async (_, text, code, reason) => {
+  ["an empty body", "", 400, "BadRequest"],
+])("returns a Status that rejects %s", async (_, text, code, reason) => {
   const { status, body } = await serving.ask(configMaps, {
     method: "POST",
     body: Buffer.from(text, "latin1"),
@@ -253,7 +253,7 @@ it.each<[string, string, number, string]>([
   expect([status, body["reason"]]).toEqual([code, reason])
 })
 
-it.each([["HEAD"], ["OPTIONS"], ["TRACE"], ["PROPFIND"]])("refuses %s as a real server does", async (method) => {
+it.each([["HEAD"], ["OPTIONS"], ["TRACE"], ["PROPFIND"]])("rejects %s as a real server does", async (method) => {
   const { status, text } = await serving.ask("/api/v1/namespaces", { method })
   expect(status).toBe(405)
   expect(text === "" || JSON.parse(text).reason).toBe(method === "HEAD" ? true : "MethodNotAllowed")
@@ -267,17 +267,17 @@ it.each([
   ["/api/v1/namespaces/%zz"],
   ["/apis/apps/v1/namespaces/a/b/c/d/e/f"],
   ["*"],
-])("answers the path %s", async (path) => {
+])("returns an error status for the path %s", async (path) => {
   expect([400, 404, 405, 500]).toContain((await serving.ask(path)).status)
 })
 
-it("refuses strangers, and tells those who say nothing no more than the version", async () => {
+it("rejects unknown tokens, and lets anonymous clients read the version but no resources", async () => {
   expect((await serving.ask("/api/v1/namespaces", { headers: { authorization: "Bearer guessed" } })).status).toBe(401)
   expect((await serving.ask("/api/v1/namespaces", { headers: { authorization: "" } })).status).toBe(403)
   expect((await serving.ask("/version", { headers: { authorization: "" } })).status).toBe(200)
 })
 
-it("writes for people what curl asks", async () => {
+it("pretty-prints responses for curl", async () => {
   const { text } = await serving.ask("/api/v1", { headers: { "user-agent": "curl/8.5.0" } })
   expect(text).toMatch(/^\{\n {2}"kind": "APIResourceList",\n/)
   expect(text).toMatch(/\n\}\n$/)

@@ -1,6 +1,6 @@
 import { generate } from "selfsigned"
 
-/** What a server shows, and what its clients believe it by. PEM. */
+/** The server's key and certificate, and the CA certificate that clients trust, as PEM. */
 export interface Certificates {
   readonly authority: string
   readonly key: string
@@ -9,9 +9,9 @@ export interface Certificates {
 
 const lifeMillis = 365 * 24 * 3_600_000
 
-/** An authority of its own for one server on this machine, and a certificate for the names under which it is reached. The authority's key is kept nowhere. */
+/** Creates a CA for one local server, and a serving certificate for its host names. The CA's key is discarded. */
 export async function makeCertificates(now = Date.now()): Promise<Certificates> {
-  // An hour back, for clients whose clock is late.
+  // Backdated by an hour for clients whose clock is behind.
   const common = {
     keyType: "ec",
     algorithm: "sha256",
@@ -45,7 +45,7 @@ export async function makeCertificates(now = Date.now()): Promise<Certificates> 
   return { authority: authority.cert, key: server.private, certificate: server.cert }
 }
 
-/** kubeadm's, besides this machine's own. */
+/** localhost, and the names that kubeadm uses. */
 const names = [
   "localhost",
   "kubernetes",

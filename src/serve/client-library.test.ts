@@ -17,7 +17,7 @@ import { afterEach, beforeEach, expect, it } from "vitest"
 import { layCable } from "./fixtures/breakable-proxy.ts"
 import { Serving, until } from "./fixtures/serving.ts"
 
-// The official client library, as a stranger's program uses it.
+// Uses the official client library as a third-party program would.
 
 let serving: Serving
 let config: KubeConfig
@@ -34,7 +34,7 @@ afterEach(() => serving.stop())
 const namespace = "default"
 const colours = (name: string): V1ConfigMap => ({ metadata: { name }, data: { sky: "blue" } })
 
-/** An informer of ConfigMaps, started, and what it has told. */
+/** Starts a ConfigMap informer, and records its events. */
 async function informed(
   of: KubeConfig,
   query = "",
@@ -46,7 +46,7 @@ async function informed(
   const seen: string[] = []
   for (const verb of ["add", "delete"] as const)
     informer.on(verb, ({ metadata }) => seen.push(`${verb} ${metadata?.name}`))
-  // As its documentation says: whoever is told of an error starts it again.
+  // The library's documentation says to restart an informer on error.
   informer.on("error", () => void informer.start())
   await informer.start()
   return { informer, seen }
@@ -80,7 +80,7 @@ it("creates, reads, lists, patches, replaces and deletes", async () => {
   await expect(core.readNamespacedConfigMap({ name: "a", namespace })).rejects.toMatchObject({ code: 404 })
 })
 
-it("sees a Deployment come true in a watch", async () => {
+it("sees a Deployment's Pod start in a watch", async () => {
   const phases: string[] = []
   const watch = new Watch(config)
   const stop = await watch.watch(
@@ -106,7 +106,7 @@ it("sees a Deployment come true in a watch", async () => {
   await until("the end of the watch", () => serving.cluster.open === 0)
 })
 
-it("reads what a container says, and follows it", async () => {
+it("reads and follows a container's log", async () => {
   const command = ["sh", "-c", "echo one; sleep 3; echo two; sleep 1000"]
   await core.createNamespacedPod({
     namespace,
@@ -126,7 +126,7 @@ it("reads what a container says, and follows it", async () => {
   await until("the end of the stream", () => serving.cluster.open === 0)
 })
 
-it("keeps an informer's cache whole when its connection is cut", async () => {
+it("keeps an informer's cache consistent when its connection is cut", async () => {
   const cable = await layCable(serving.port)
   const [cluster] = config.clusters
   config.clusters = [{ ...(cluster as Cluster), server: `https://127.0.0.1:${cable.port}` }]
@@ -143,7 +143,7 @@ it("keeps an informer's cache whole when its connection is cut", async () => {
   await cable.end()
 })
 
-it("keeps an informer's cache whole when the server ends its watch again and again", async () => {
+it("keeps an informer's cache consistent when the server ends its watch repeatedly", async () => {
   await serving.stop()
   serving = await Serving.start({ topology: { nodes: 0 }, speed: 10 })
   config = new KubeConfig()
@@ -160,7 +160,7 @@ it("keeps an informer's cache whole when the server ends its watch again and aga
   await informer.stop()
 })
 
-it("reaches any kind by its name, which it looks up", async () => {
+it("handles any kind through discovery", async () => {
   const objects = KubernetesObjectApi.makeApiClient(config)
   await objects.create({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "any", namespace } })
   expect(

@@ -4,19 +4,19 @@ import type { Certificates } from "./certificates.ts"
 import type { Door } from "./request-handler.ts"
 import type { Limits } from "./limits.ts"
 
-/** The port that a server has, and how it is closed. */
+/** A listening server. */
 export interface Listening {
   readonly port: number
   /** How many clients are connected. */
   readonly connections: () => number
-  /** Ends what is open, watches too, and gives the port back. */
+  /** Closes all connections, including watches, and releases the port. */
   close(): Promise<void>
 }
 
-/** How often connections are looked at whose time is over. */
+/** Interval between checks for timed-out connections. */
 const lookMillis = 1_000
 
-/** Answers HTTPS on this machine only; fails where the port is taken. */
+/** Serves HTTPS on the loopback address only. Rejects if the port is in use. */
 export async function listen(
   door: Door,
   { key, certificate }: Certificates,
@@ -32,11 +32,11 @@ export async function listen(
     requestTimeout: limits.requestMillis,
     keepAliveTimeout: limits.idleMillis,
     connectionsCheckingInterval: Math.min(lookMillis, limits.headersMillis),
-    // A client whose machine vanished is noticed.
+    // Detects clients whose machine has vanished.
     keepAlive: true,
   }
   const server = createServer(options, (request, response) => {
-    // What goes wrong with one client is no other's business.
+    // A failure with one client must not affect the others.
     door.serve(request, response).catch(() => response.destroy())
   })
   server.on("upgrade", (request, socket, head) => door.upgrade({ request, socket, head }))
@@ -55,7 +55,7 @@ export async function listen(
   return { port: (server.address() as AddressInfo).port, connections: () => sockets.size, close }
 }
 
-/** The sockets that are open, handshakes included; each one's errors end it and nothing else. */
+/** Tracks the open sockets, including those still in their handshake. An error destroys only its own socket. */
 function socketsOf(server: Server): ReadonlySet<Socket> {
   const sockets = new Set<Socket>()
   server.on("connection", (socket: Socket) => {

@@ -18,15 +18,15 @@ it.each<[string, Json]>([
   ["a text", "ok"],
   ["a number", 3],
   ["a list alone", [pod, 1]],
-])("writes %s so that the same is read", (_, value) => {
+])("round-trips %s", (_, value) => {
   for (const text of [jsonText(value), jsonText(value), prettyText(value)]) expect(JSON.parse(text)).toEqual(value)
 })
 
-it("writes markup as Go does", () => {
+it("escapes HTML characters as Go does", () => {
   expect(jsonText({ said: "<empty> & more" })).toBe('{"said":"\\u003cempty\\u003e \\u0026 more"}')
 })
 
-it("writes a frozen object once, and one that may change each time", () => {
+it("serializes a frozen object once, and a mutable one every time", () => {
   let reads = 0
   const counting = (): { readonly name: string } => ({
     get name() {

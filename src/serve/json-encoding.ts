@@ -4,8 +4,8 @@ import { isObject, type Json, type JsonObject } from "../base/json.ts"
 const known = new WeakMap<JsonObject, string>()
 
 /**
- * The text of a body or of a watch's event. Objects that the world shares (frozen ones) are written once as long as they live: a list and an
- * event are put together from the texts of what they hold.
+ * Serializes a body or a watch event. The text of each frozen object is cached for its lifetime, and lists and events
+ * are assembled from those cached texts.
  */
 export function jsonText(value: Json): string {
   if (!isObject(value)) return written(value)
@@ -15,10 +15,10 @@ export function jsonText(value: Json): string {
   return isObject(object) ? wrapped(value, "object", textOf(object)) : textOf(value)
 }
 
-/** The same for people, as real servers write it to curl and browsers. */
+/** Indented JSON, as real servers send it to curl and browsers. */
 export const prettyText = (value: Json): string => escaped(JSON.stringify(withNullFields(value), null, 2))
 
-/** The text of an object, one of whose fields has been written already. */
+/** Serializes an object, using the given text for one field. */
 function wrapped(value: JsonObject, field: string, text: string): string {
   const parts: string[] = []
   for (const key in value) parts.push(`${JSON.stringify(key)}:${key === field ? text : written(value[key] as Json)}`)
@@ -34,7 +34,7 @@ function textOf(value: Json, typeId?: string): string {
 
 const written = (value: Json): string => escaped(JSON.stringify(value))
 
-/** Go writes these characters so, that a browser may not take them for markup. */
+/** Go escapes these characters so that a browser cannot mistake them for markup. */
 const escaped = (text: string): string =>
   /[<>&\u2028\u2029]/.test(text)
     ? text.replaceAll(

@@ -1,22 +1,28 @@
-/** What clients may take of a server; at each there is a word for them. Bytes and wall milliseconds. */
+/**
+ * Limits on the resources that clients can use, each with the consequence of exceeding it. Units are bytes and
+ * wall-clock milliseconds.
+ */
 export interface Limits {
-  /** A request's body: 413. The API server says so, and its own limit is the same. */
+  /** Size of a request body: 413. The API server, which has the same limit, sends that response. */
   readonly bodyBytes: number
-  /** What a stream's client has still to read: the stream is cut. */
+  /** Unread data of one stream: the stream is closed. */
   readonly backlogBytes: number
-  /** Bodies that are being read and answers that nobody has read yet, of all together: 429. As much of all streams: who has more than a share to read is cut. */
+  /**
+   * Total of bodies being read and responses not yet read: 429. The same limit applies to all streams together, and
+   * closes those with more than an equal share.
+   */
   readonly heldBytes: number
   /** Requests and streams that are open at once: 429. */
   readonly open: number
-  /** The next one is closed as soon as it is there. */
+  /** Further connections are closed immediately. */
   readonly connections: number
   /** Request line and headers together: 431. */
   readonly headerBytes: number
   readonly handshakeMillis: number
-  /** Until the headers are there, and the whole request: 408. */
+  /** Time to receive the headers, and the whole request: 408. */
   readonly headersMillis: number
   readonly requestMillis: number
-  /** A connection that nothing goes over is closed: after longer than Go's clients keep one (90 s), so that it is they who close it. */
+  /** Idle connections are closed after this time. It exceeds the 90 s of Go's clients, so that they close first. */
   readonly idleMillis: number
 }
 

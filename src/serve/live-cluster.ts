@@ -8,13 +8,13 @@ import type { Input } from "../sim/recording.ts"
 import type { ActorId, Body } from "../sim/types.ts"
 import { Pacer } from "../bridge/worker/pacer.ts"
 
-/** How fast model time goes by: model seconds per wall second, or "max": as fast as it can while anybody waits. */
+/** Simulated seconds per wall-clock second, or "max" for as fast as possible while a request is open. */
 export type Speed = number | "max"
 
-/** Whoever asked something is told what comes of it. */
+/** Receives the outputs for one request. */
 export type Listener = (output: GatewayOutput) => void
 
-/** Follows the cluster for the page of `--ui`. */
+/** Observes the cluster for the page of `--ui`. */
 export interface Observer {
   /** The cluster handled the events of one instant, and its programs produced these outputs. */
   ran(events: number, outputs: readonly Json[]): void
@@ -22,28 +22,31 @@ export interface Observer {
   requested(input: Input): void
 }
 
-/** So long the world runs before the sockets are looked at again. */
+/** How long the simulation runs before it yields to socket I/O. */
 const turnMillis = 8
-/** How far ahead of the wall's clock the world may be while a request waits. A Go client shows ages of up to two seconds in the future as 0 s. */
+/**
+ * How far the simulation may run ahead of the wall clock while a request waits. A Go client shows ages of up to two
+ * seconds in the future as 0 s.
+ */
 const aheadMax = 1_000_000
-/** How far behind it is chased: a computer that slept is not. */
+/** The largest lag that the simulation catches up on. A longer one, as after the computer slept, is not made up. */
 const behindMillisMax = 10_000
-/** Timers of Node that are longer are cut into pieces. */
+/** Longer waits are split into several Node timers. */
 const restMillisMax = 1_000
 
 /**
- * A cluster that runs beside the wall's clock and answers requests from outside. It keeps no recording: it may run for days, and of all that
- * it was asked only what the cluster itself remembers is held.
+ * A cluster that runs in step with the wall clock and serves external requests. It keeps no recording, only the
+ * cluster's own state, so it can run for days.
  */
 export class LiveCluster {
-  /** To be looked at only. */
+  /** Callers must only read it. */
   readonly kernel: Kernel
   observer: Observer | undefined
   readonly #gateway: ActorId
   readonly #speed: Speed
   readonly #pacer: Pacer
   readonly #listeners = new Map<number, Listener>()
-  /** Those whose head has not come yet. */
+  /** Requests whose response head has not arrived. */
   readonly #waiting = new Set<number>()
   readonly #failed: (error: unknown) => void
   #next = 1
@@ -51,11 +54,11 @@ export class LiveCluster {
   #timer: NodeJS.Timeout | undefined
   #phase: "booting" | "running" | "stopped" = "booting"
 
-  /** `failed` is told when an assertion of ours has stopped the world. */
+  /** `failed` is called if a failed assertion stops the simulation. */
   constructor(cluster: Setup, speed: Speed, failed: (error: unknown) => void) {
     const { setup, gateway } = withGateway(cluster)
     this.kernel = new Kernel(setup)
-    // Until the gateway is there: what came before would be lost.
+    // Run until the gateway has started, because earlier inputs would be lost.
     this.kernel.run(millis(1))
     this.#gateway = gateway
     this.#speed = speed
@@ -77,7 +80,10 @@ export class LiveCluster {
     return this.#listeners.size
   }
 
-  /** Runs without a pause until `done`, in turns; then model time goes by with the wall's clock. False where it was stopped before. */
+  /**
+   * Runs at full speed, in time slices, until `done`, and then follows the wall clock. Returns false if it was stopped
+   * first.
+   */
   async boot(done: () => boolean): Promise<boolean> {
     const limit = (): Micros => (done() ? this.kernel.now : this.kernel.nextAt)
     while (!this.#work(limit)) {
@@ -96,7 +102,7 @@ export class LiveCluster {
     return true
   }
 
-  /** The world stands still for good, and nobody is told anything more. */
+  /** Stops the simulation permanently. Listeners get no further outputs. */
   stop(): void {
     this.#phase = "stopped"
     this.#listeners.clear()
@@ -105,7 +111,7 @@ export class LiveCluster {
     clearTimeout(this.#timer)
   }
 
-  /** Asks the API server; gives the number by which to {@link cancel}. */
+  /** Sends a request to the API server, and returns its id for {@link cancel}. */
   ask(request: Omit<HttpRequest, "user">, listener: Listener): number {
     const id = this.#next++
     this.#listeners.set(id, listener)
@@ -115,12 +121,12 @@ export class LiveCluster {
     return id
   }
 
-  /** Sends more up an open two-way stream. */
+  /** Sends more data on an open two-way stream. */
   upload(id: number, items: readonly Json[]): void {
     if (this.#listeners.has(id)) this.#toGateway({ type: "http/upload", id, items })
   }
 
-  /** Nothing more is told; the API server learns that its client is gone. */
+  /** Removes a request's listener, and tells the API server that its client disconnected. */
   cancel(id: number): void {
     this.#waiting.delete(id)
     if (this.#listeners.delete(id)) this.#toGateway({ type: "http/cancel", id })
@@ -164,13 +170,14 @@ export class LiveCluster {
     }
   }
 
-  /** Runs up to the limit, for one turn; false where there is more to do at once. */
+  /** Runs towards the limit for one time slice. Returns false if work remains. */
   #work(limitOf: () => Micros): boolean {
     const end = performance.now() + turnMillis
     for (;;) {
       const limit = limitOf()
       if (this.kernel.now >= limit && this.kernel.nextAt > limit) return true
-      // Instant by instant: with nothing more to do before the limit, a run would go there at once, past the answer.
+      // Advance one instant at a time. Otherwise a run with no further events would jump to the limit, past the
+      // response.
       const events = this.kernel.run((Math.min(limit, this.kernel.nextAt) + 1) as Micros)
       const outputs = this.kernel.takeOutputs()
       this.observer?.ran(events, outputs)
@@ -179,7 +186,7 @@ export class LiveCluster {
     }
   }
 
-  /** Until when it may run: beyond `target` as far as those who wait may have it. */
+  /** The time to run up to: `target`, or later while clients are waiting. */
   #limit(target: Micros): Micros {
     if (this.#speed === "max")
       return this.#listeners.size > 0 ? (Math.max(this.kernel.nextAt, target) as Micros) : target
@@ -197,7 +204,7 @@ export class LiveCluster {
     }
   }
 
-  /** Sleeps until the next event may happen. */
+  /** Sleeps until the next event is due. */
   #rest(): void {
     const behind = this.kernel.nextAt - this.#limit(this.#pacer.target(performance.now()))
     const millis = Math.ceil(behind / 1_000 / this.speed)

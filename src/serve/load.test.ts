@@ -13,7 +13,7 @@ afterEach(() => serving.stop())
 
 const configMaps = "/api/v1/namespaces/default/configmaps"
 
-/** What a watch was told: each event's type, name and revision. */
+/** Records a watch's events: the type, name and revision of each. */
 class Told {
   readonly events: string[] = []
   #rest = ""
@@ -34,7 +34,7 @@ class Told {
   }
 }
 
-/** One client's work: mostly reading, and of twenty requests one that writes. Gives how often it wrote. */
+/** One client's workload, in which one request in twenty is a write. Returns the number of writes. */
 async function work(client: number): Promise<number> {
   let writes = 0
   for (let i = 0; i < requests; i++) {
@@ -62,7 +62,7 @@ function heapBytes(): number {
 }
 
 it(
-  `loses nothing of what ${clients} clients with ${requests} requests each do before ${watches} watches, and keeps nothing of it`,
+  `delivers every write of ${clients} clients with ${requests} requests each to ${watches} watches, without leaking memory`,
   { timeout: 300_000 },
   async () => {
     serving = await Serving.start()
@@ -85,7 +85,7 @@ it(
       "the end of all",
       () => serving.cluster.open === 0 && serving.served.connections() === 0 && serving.served.door.heldBytes === 0,
     )
-    // What the store and the watch caches keep of the last minutes, and what this test itself holds.
+    // Allows for the last minutes of history in etcd and the watch caches, and for this test's own data.
     expect(heapBytes() - before).toBeLessThan(watches * writes * 100 + 60_000_000)
   },
 )

@@ -6,7 +6,7 @@ import { join } from "node:path"
 import { afterAll, beforeAll, describe, expect, it } from "vitest"
 import { Serving } from "./fixtures/serving.ts"
 
-// A kubectl of this machine, or of the reference cluster where that is built.
+// Uses the reference cluster's kubectl if it is built, and otherwise the one on the PATH.
 const reference = join(process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"), "orrery-reference/bin/kubectl")
 const program = [reference, "kubectl"].find((path) => spawnSync(path, ["version", "--client"]).status === 0)
 if (program === undefined)
@@ -37,7 +37,7 @@ describe.skipIf(program === undefined)("a real kubectl", () => {
   let variables: Readonly<Record<string, string>> = {}
   const environment = (): NodeJS.ProcessEnv => ({ KUBECONFIG: serving.kubeconfig, HOME: home, ...variables })
 
-  /** What it prints, both streams; its exit code where that is not 0. */
+  /** Runs kubectl and returns its stdout and stderr, plus the exit code if that is not 0. */
   const kubectl = (line: string, stdin = ""): Promise<string> =>
     new Promise((resolve) => {
       const child = execFile(
@@ -68,7 +68,7 @@ describe.skipIf(program === undefined)("a real kubectl", () => {
     expect(await kubectl("get pods")).toBe("No resources found in default namespace.\n")
   })
 
-  it("makes and asks what it sends in protobuf, and reads lists of objects", async () => {
+  it("runs commands that send protobuf, and applies a List", async () => {
     expect(await kubectl("create deployment made --image=nginx:1.27 --port=80")).toBe("deployment.apps/made created\n")
     expect(await kubectl("create configmap settings --from-literal=colour=blue")).toBe("configmap/settings created\n")
     expect(
@@ -112,7 +112,7 @@ describe.skipIf(program === undefined)("a real kubectl", () => {
     await kubectl("delete pod shop --now")
   })
 
-  it("is told what is wrong as by a real server", async () => {
+  it("gets the same errors as from a real server", async () => {
     expect(await kubectl("get pod nobody")).toBe('Error from server (NotFound): pods "nobody" not found\nexit 1\n')
     expect(await kubectl("get nothings")).toBe('error: the server doesn\'t have a resource type "nothings"\nexit 1\n')
     expect(await kubectl("--token=guessed get pods")).toBe(
@@ -120,7 +120,7 @@ describe.skipIf(program === undefined)("a real kubectl", () => {
     )
   })
 
-  it("explains fields from the server's own documents", async () => {
+  it("explains fields from the server's OpenAPI documents", async () => {
     expect(await kubectl("explain deployment.spec.replicas")).toContain("FIELD: replicas <integer>")
   })
 })

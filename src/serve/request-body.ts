@@ -1,11 +1,14 @@
 import type { IncomingMessage } from "node:http"
 
-/** What a client sent with its request: all of it, or how much it was when it became too much; "no room" where all clients together sent too much. */
+/**
+ * A request body: all its bytes, or the size reached when it exceeded the limit, or "no room" if all clients together
+ * sent too much.
+ */
 export type Sent = { readonly bytes: Buffer } | { readonly bytesAtLeast: number } | "no room"
 
 /**
- * Reads a body of at most `bytesMax`. `hold` is told how many bytes more are held, or fewer, and says whether there is room for them. Rejects where
- * the client goes away before the end.
+ * Reads a body of at most `bytesMax`. `hold` is called with each change in the number of buffered bytes, and returns
+ * whether they fit. Rejects if the client disconnects early.
  */
 export async function readBody(
   request: IncomingMessage,

@@ -16,15 +16,17 @@ import { jsonText } from "./json-encoding.ts"
 import { refuseUpgrade, serveUpgrade, type Upgrade } from "./streaming/upgrade.ts"
 import { clusterAuthorization } from "./token.ts"
 
-/** So long a client that is cut off gets to read what it was told. */
+/** How long a client has to read its response before it is disconnected. */
 const lingerMillis = 500
 
-/** Where requests of clients enter the world and its answers leave it: one input for each request, outputs for the bytes of its answer. */
+/**
+ * Bridges HTTP and the simulation: each client request becomes an input, and the resulting outputs become the response.
+ */
 export class Door {
   readonly #cluster: LiveCluster
   readonly #limits: Limits
   readonly #token: string
-  /** Open streams, with what their clients have still to read. */
+  /** Open streams, each with its number of unread bytes. */
   readonly #streams = new Map<ServerResponse, number>()
   #heldBytes = 0
   #unreadBytes = 0
@@ -35,19 +37,19 @@ export class Door {
     this.#limits = limits
   }
 
-  /** Bytes of bodies and answers that are held for clients. */
+  /** Bytes of request bodies and responses that are buffered. */
   get heldBytes(): number {
     return this.#heldBytes
   }
 
-  /** Bytes of streams that their clients have still to read. */
+  /** Stream bytes that clients have not read yet. */
   get unreadBytes(): number {
     return this.#unreadBytes
   }
 
-  /** One request of a client, up to the end of its answer. */
+  /** Handles one client request. */
   async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    // What breaks is one client's business: it is gone.
+    // An error here only means that this client is gone.
     request.on("error", () => {})
     response.on("error", () => {})
     const { bodyBytes, heldBytes, open } = this.#limits
@@ -63,7 +65,7 @@ export class Door {
     if (sent === "no room") return this.#answer(request, response, tooMany)
     if (!this.#admitToken(request)) return this.#answer(request, response, responseOf(unauthorized()))
     const id = this.#cluster.ask(requestOf(request, sent), (output) => this.#hear(id, request, response, output))
-    // A client that goes away before the end wants nothing any more.
+    // Cancel the request if the client disconnects early.
     response.on("close", () => this.#cluster.cancel(id))
   }
 
@@ -83,7 +85,7 @@ export class Door {
     return headers.authorization !== undefined
   }
 
-  /** Ends what is open, and waits a little until its clients have read that. */
+  /** Ends all open streams, and briefly waits for their clients to read the end. */
   async close(): Promise<void> {
     const ended = [...this.#streams.keys()].map(
       (stream) => new Promise((resolve) => stream.on("close", resolve).end(resolve)),
@@ -116,7 +118,7 @@ export class Door {
       case "http/end":
         return void response.end()
       case "http/failed":
-        // Once a stream has begun there is no way to say more than that it broke.
+        // After a stream has started, the only way to signal an error is to break it.
         return response.headersSent
           ? void response.destroy()
           : void this.#answer(request, response, refusalFor(output.error))
@@ -141,7 +143,7 @@ export class Door {
     this.#streams.set(response, bytes)
   }
 
-  /** Whether a stream's client has too much to read; where all together hold too much, more than its share. */
+  /** Whether a stream's backlog exceeds its limit, or exceeds an equal share while the total is over its limit. */
   #isTooSlow(response: ServerResponse): boolean {
     const bytes = response.writableLength
     this.#noteBacklog(response, bytes)
@@ -151,8 +153,9 @@ export class Door {
 }
 
 /**
- * The request as it enters the world. Its body stays a text, which the API server reads: it can be something else than JSON, or nothing. In the
- * world nobody speaks protobuf: what Go's clients send so is given on as JSON, and where it can't be read the API server refuses it.
+ * Converts a request for the simulation. The body stays text for the API server to parse, because it may be empty or
+ * not JSON. The simulation has no protobuf, so such bodies are converted to JSON. If that fails, the API server rejects
+ * them.
  */
 function requestOf(
   { method = "GET", url = "/", headers }: IncomingMessage,
@@ -168,7 +171,7 @@ function requestOf(
   return { ...common, headers: carried(headers), body: sent.bytes.toString("utf8") }
 }
 
-/** What is between two neighbours only, or this side's own business. */
+/** Hop-by-hop headers, and those that this server handles itself. */
 const ownHeaders: readonly string[] = [
   "connection",
   "keep-alive",
@@ -206,13 +209,16 @@ const responseOf = (status: Status): HttpResponse => {
 
 const tooMany = responseOf(tooManyRequests("Too many requests, please try again later.", 1))
 
-/** The API server does not answer: what a proxy before it says. */
+/** The error that a proxy returns when the API server does not respond. */
 const refusalFor = ({ code, message }: NetError): HttpResponse =>
   responseOf(
     code === "deadline" ? timeout(message) : failure(503, "ServiceUnavailable", message, { retryAfterSeconds: 1 }),
   )
 
-/** A client that sends too much is answered and cut off: what it still sends is thrown away meanwhile, or it would not read why. */
+/**
+ * Disconnects a client that sent too much after responding. Its remaining upload is discarded meanwhile, because it
+ * would otherwise not read the error.
+ */
 function hangUpAfter(request: IncomingMessage, response: ServerResponse): void {
   response.setHeader("connection", "close")
   request.resume()

@@ -6,12 +6,12 @@ import type { HttpResponse } from "../net/http.ts"
 import { documentHeaders, documentInProtobuf, wantsDocument } from "./protobuf/openapi.ts"
 import { jsonText, prettyText } from "./json-encoding.ts"
 
-/** Real servers compress answers from here on, at the quickest level. */
+/** Real servers compress responses above this size, at the fastest level. */
 const compressedFrom = 128 * 1024
 
 const compress = promisify(gzip)
 
-/** Answers a request in one piece; gives how many bytes its client is to read. */
+/** Sends a complete response, and returns the size of its body in bytes. */
 export async function answer(
   request: IncomingMessage,
   response: ServerResponse,
@@ -32,14 +32,19 @@ export async function answer(
   return bytes.length
 }
 
-/** What is no object of the API, as the version, is written for people, whoever asks. Upstream: WriteRawJSON. */
+/**
+ * Bodies that are not API objects, such as the version, are pretty-printed for every client. Upstream: WriteRawJSON.
+ */
 function textOf(request: IncomingMessage, body: Json): string {
   if (typeof body === "string") return body
   if (isObject(body) && ("gitVersion" in body || Array.isArray(body["paths"]))) return prettyText(body)
   return `${wantsPretty(request) ? prettyText(body) : jsonText(body)}\n`
 }
 
-/** Header values in UTF-8, as Go writes them: a warning may quote any field's name, and Node refuses what has more than a byte, and some control characters. */
+/**
+ * Encodes header values as UTF-8, as Go does. A warning may quote any field name, and Node rejects characters above one
+ * byte and some control characters.
+ */
 export const wireHeaders = (headers: HttpResponse["headers"]): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Object.entries(headers).map(([name, value]) => [
@@ -48,7 +53,7 @@ export const wireHeaders = (headers: HttpResponse["headers"]): Readonly<Record<s
     ]),
   )
 
-/** Who reads with their own eyes: upstream's isPrettyPrint. */
+/** Whether to pretty-print for a human reader. Upstream: isPrettyPrint. */
 function wantsPretty({ url = "", headers }: IncomingMessage): boolean {
   const asked = /[?&]pretty(?:=([^&]*))?(?:&|$)/.exec(url)
   if (asked) return asked[1] !== "false" && asked[1] !== "0"

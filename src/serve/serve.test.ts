@@ -13,7 +13,7 @@ afterEach(async () => {
 
 const configMaps = "/api/v1/namespaces/default/configmaps"
 
-it("answers when its kubeconfig is there, and takes it away when it stops", async () => {
+it("is serving once its kubeconfig exists, and removes the file when it stops", async () => {
   serving = await Serving.start()
   expect(readFileSync(serving.kubeconfig, "utf8")).toContain(`server: https://127.0.0.1:${serving.port}\n`)
   expect((await serving.ask("/readyz")).text).toBe("ok")
@@ -32,7 +32,7 @@ it("has no Node and no Pod without workers", async () => {
   expect((await serving.ask("/api/v1/pods")).body["items"]).toEqual([])
 })
 
-it("has its workers ready when it answers, and clocks that agree with the wall's", async () => {
+it("starts with Ready workers and a clock that matches the wall clock", async () => {
   serving = await Serving.start({ topology: { nodes: 2 } })
   const { body } = await serving.ask("/api/v1/nodes")
   const items = body["items"] as unknown as {
@@ -73,7 +73,7 @@ it("streams a watch as lines of JSON, and ends it when it stops", async () => {
   await until("the end of the watch", () => ended)
 })
 
-it("lets time fly at full speed while somebody waits, and stand with the wall's clock when nobody does", async () => {
+it("at max speed, runs ahead while a client waits and follows the wall clock otherwise", async () => {
   serving = await Serving.start({ speed: "max" })
   const from = serving.cluster.now
   await serving.ask(`${configMaps}?watch=true&timeoutSeconds=600`)
@@ -83,7 +83,7 @@ it("lets time fly at full speed while somebody waits, and stand with the wall's 
   expect(serving.cluster.now - now).toBeLessThanOrEqual((performance.now() - wall + 100) * 1_000)
 })
 
-it("says that a port is taken", async () => {
+it("fails if the port is in use", async () => {
   serving = await Serving.start()
   const { port, kubeconfig } = serving
   const other = serve(
@@ -91,11 +91,11 @@ it("says that a port is taken", async () => {
     new AbortController().signal,
   )
   await expect(other).rejects.toThrow("EADDRINUSE")
-  // The other one's file is untouched, as it may be the same.
+  // The running server's kubeconfig is untouched, since both may use the same path.
   expect(existsSync(kubeconfig)).toBe(true)
 })
 
-it("stops in the middle of its start", async () => {
+it("can be stopped during startup", async () => {
   const stop = new AbortController()
   const over = serve(
     {
@@ -112,7 +112,7 @@ it("stops in the middle of its start", async () => {
   expect(existsSync("/tmp/never-written")).toBe(false)
 })
 
-it("takes what Go's clients write in protobuf, and refuses what it can't read of it", async () => {
+it("accepts protobuf bodies from Go clients, and rejects malformed ones", async () => {
   serving = await Serving.start()
   const secret = "azhzAAoMCgJ2MRIGU2VjcmV0EiIKBwoBcxIAGgASDwoIcGFzc3dvcmQSA2FiYxoGT3BhcXVl"
   const send = (bytes: string): Promise<Answered> =>
@@ -133,7 +133,7 @@ it("takes what Go's clients write in protobuf, and refuses what it can't read of
   expect((await send(secret.slice(0, 40))).status).toBe(415)
 })
 
-it("tells Go's clients in protobuf what the API has", async () => {
+it("serves the OpenAPI v2 document as protobuf", async () => {
   serving = await Serving.start()
   const { headers, text } = await serving.ask("/openapi/v2", {
     headers: { accept: "application/com.github.proto-openapi.spec.v2@v1.0+protobuf" },
@@ -142,7 +142,7 @@ it("tells Go's clients in protobuf what the API has", async () => {
   expect(text.slice(0, 5)).toBe("\n\u00032.0")
 })
 
-it("compresses long answers for those who ask", async () => {
+it("compresses large responses for clients that accept gzip", async () => {
   serving = await Serving.start()
   for (let i = 0; i < 3; i++)
     await serving.ask(configMaps, {

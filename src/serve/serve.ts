@@ -11,7 +11,7 @@ import { defaultToken } from "./token.ts"
 
 export interface ServeOptions {
   readonly topology: Topology
-  /** 0: one that is free. */
+  /** 0 picks a free port. */
   readonly port: number
   readonly speed: Speed
   /** Where the kubeconfig is written. */
@@ -21,11 +21,11 @@ export interface ServeOptions {
   readonly limits?: Partial<Limits>
   /** Called before the cluster boots. */
   readonly created?: (cluster: LiveCluster) => void
-  /** Told when `/readyz` says ok and the kubeconfig is written. */
+  /** Called once `/readyz` is ok and the kubeconfig is written. */
   readonly ready: (served: Served) => void
 }
 
-/** A cluster that answers. */
+/** A cluster that is being served. */
 export interface Served {
   readonly port: number
   readonly cluster: LiveCluster
@@ -35,16 +35,16 @@ export interface Served {
 }
 
 /**
- * So much of the cluster's life is over when it answers, as on the page: its Nodes are Ready. It ran without a pause, and its clock, which was
- * set back by as much, is the wall's from then on.
+ * How much simulated time passes before serving starts, as on the page, so that the Nodes are Ready. The clock starts
+ * this far in the past and runs at full speed until it matches the wall clock.
  */
 const bootMicros = seconds(60)
-/** A server that is not ready after so long never will be. */
+/** Startup fails if the server is not ready after this long. */
 const bootMicrosMax = seconds(600)
 
 /**
- * Runs a cluster and answers for it over HTTPS until it is told to stop; then all that is open ends. Rejects where the port is taken, where the
- * kubeconfig can't be written, and where an assertion of ours has stopped the world.
+ * Runs a cluster and serves it over HTTPS until `stop` is signalled, then closes all connections. Rejects if the port
+ * is in use, the kubeconfig cannot be written, or a failed assertion stops the simulation.
  */
 export async function serve(
   { topology, port, speed, kubeconfig, token = defaultToken, limits: own, created, ready }: ServeOptions,
@@ -76,12 +76,12 @@ export async function serve(
   }
 }
 
-/** So close its clock is to the wall's when it answers, if it can. */
+/** The largest lag behind the wall clock that startup aims for. */
 const behindMicrosMax = seconds(1)
 
 /**
- * Whether the cluster is up, by asking again each time that it was answered, and its clock as far as the wall's: that went on while the first
- * minute ran. It is run after for as long as it comes nearer.
+ * Returns a check for whether the cluster is ready. It polls `/readyz`, and then waits for the simulated clock to catch
+ * up with the wall clock, which advanced during boot. It stops waiting if the gap no longer shrinks.
  */
 function readiness(cluster: LiveCluster): () => boolean {
   let [ready, asking] = [false, false]

@@ -1,4 +1,4 @@
-// The plugin cache.
+// The `cache` plugin.
 import type { Table } from "../../base/table.ts"
 import { seconds, type Micros } from "../../base/time.ts"
 import { hasRecords, type Answer, type Question } from "../../net/resolver.ts"
@@ -13,14 +13,14 @@ const ttlMin = 5
 
 const keyOf = ({ port }: Server, { type, name }: Question): string => `${port} ${type} ${normalName(name)}`
 
-/** The answer has the TTL that is left. */
+/** The returned answer carries the remaining TTL. */
 export function cached(entries: AnswerCache, server: Server, question: Question, now: Micros): Answer | undefined {
   const entry = entries.get(keyOf(server, question))
   if (!entry || entry.expiresAt <= now) return undefined
   return { ...entry.answer, ttl: Math.ceil((entry.expiresAt - now) / seconds(1)) }
 }
 
-/** Keeps an answer if the server caches it, and returns it with its TTL capped. */
+/** Stores an answer if the server caches it, and returns it with its TTL capped. */
 export function store(entries: AnswerCache, server: Server, question: Question, answer: Answer, now: Micros): Answer {
   const { cache } = server
   const name = normalName(question.name)

@@ -45,7 +45,7 @@ function fromHosts({ hosts }: Server, question: Question): Answer | undefined {
   if (!inZones(name, hosts.zones)) return undefined
   const addresses = hosts.entries.flatMap(([address = "", ...names]) => (names.includes(name) ? address : []))
   if (addresses.length > 0) return { ...found, addresses: type === "A" ? addresses : [] }
-  // Without an SOA record the plugin cannot say NXDOMAIN.
+  // Without an SOA record the plugin cannot return NXDOMAIN.
   return inZones(name, hosts.fallthrough) ? undefined : emptyAnswer(question, "SERVFAIL")
 }
 

@@ -10,7 +10,7 @@ import { normalName } from "./zones.ts"
 
 export interface Corefile {
   readonly servers: readonly Server[]
-  /** Absent without the plugin reload. */
+  /** Absent without the `reload` plugin. */
   readonly reloadMicros?: number
   readonly health: boolean
   readonly ready: boolean
@@ -32,7 +32,7 @@ export interface Server {
   forwards?: readonly Forward[]
 }
 
-/** A plugin that has records. In its `fallthrough` zones, a name that it lacks goes on to the next plugin. */
+/** A plugin that serves records. In its `fallthrough` zones, unknown names are passed to the next plugin. */
 interface Source {
   readonly zones: readonly string[]
   readonly fallthrough: readonly string[]
@@ -55,7 +55,7 @@ export interface Forward {
 interface Reading {
   readonly server: Server
   readonly readFile: (path: string) => string | undefined
-  /** Records something that is valid and has no effect here. */
+  /** Records a setting that is valid but not simulated. */
   readonly note: (what: string) => void
 }
 

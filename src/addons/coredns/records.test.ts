@@ -54,7 +54,7 @@ const ask = (name: string, type: Question["type"] = "A"): unknown => {
   return answer && [answer.code, answer.ttl, answer.addresses]
 }
 
-describe("a cluster's DNS", () => {
+describe("cluster DNS", () => {
   it.each([
     ["web.default.svc.cluster.local", ["NOERROR", 30, ["10.96.0.9"]]],
     ["WEB.default.svc.cluster.local", ["NOERROR", 30, ["10.96.0.9"]]],
@@ -80,7 +80,7 @@ describe("a cluster's DNS", () => {
     ["away.default.svc.cluster.local", ["db.example.org"], []],
     ["loop.default.svc.cluster.local", Array.from({ length: 8 }, () => "loop.default.svc.cluster.local"), []],
     ["9.0.96.10.in-addr.arpa", ["web.default.svc.cluster.local"], []],
-  ])("tells where %s leads", (name, leads, addresses) =>
+  ])("follows the alias or pointer for %s", (name, leads, addresses) =>
     expect(answerOf({ id: 1, name, type: "A" }, zone)).toMatchObject({ code: "NOERROR", leads, addresses }),
   )
 
@@ -101,6 +101,6 @@ describe("a cluster's DNS", () => {
     ),
   )
 
-  it("has nothing to say of names of other places", () =>
+  it("does not answer for names outside the cluster", () =>
     expect([ask("example.org"), ask("8.8.8.8.in-addr.arpa")]).toEqual([undefined, undefined]))
 })

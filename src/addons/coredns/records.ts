@@ -3,11 +3,11 @@ import { parseAddress } from "../../base/cidr.ts"
 import type { Answer, Question } from "../../net/resolver.ts"
 import type { EndpointSlice, Service } from "../kube-proxy/services.ts"
 
-/** What a cluster's DNS knows. */
+/** The data from which cluster DNS answers. */
 export interface Zone {
   /** "cluster.local" */
   readonly domain: string
-  /** Seconds that an answer may be kept. */
+  /** TTL of answers, in seconds. */
   readonly ttl: number
   readonly service: (namespace: string, name: string) => Service | undefined
   readonly slices: (namespace: string, service: string) => readonly EndpointSlice[]
@@ -15,10 +15,10 @@ export interface Zone {
   readonly services: () => readonly Service[]
 }
 
-/** Seconds that a "no" may be kept: CoreDNS's SOA says so. */
+/** TTL of negative answers in seconds, as in CoreDNS's SOA record. */
 const negativeTtl = 5
 
-/** Names may stand for others so many times. */
+/** Maximum length of a CNAME chain. */
 const leadsMax = 8
 
 type Found = readonly string[] | "no such name" | { readonly name: string }
@@ -55,7 +55,7 @@ export function answerOf(question: Question, zone: Zone, leads: readonly string[
       ttl: found.length > 0 ? zone.ttl : negativeTtl,
       addresses: question.type === "A" ? found : [],
     }
-  // Where it leads out of the cluster, nobody can say on.
+  // A CNAME target outside the cluster is not resolved here.
   const all = [...leads, found.name]
   const behind = all.length < leadsMax ? answerOf({ ...question, name: found.name }, zone, all) : undefined
   return {
@@ -71,7 +71,10 @@ export function answerOf(question: Question, zone: Zone, leads: readonly string[
 
 const reverse = ".in-addr.arpa"
 
-/** The Service that has an address ("10.0.96.10.in-addr.arpa"); undefined where none has: it may be one of other places. */
+/**
+ * Reverse lookup ("10.0.96.10.in-addr.arpa"). Returns undefined if no Service has the address, which may be outside the
+ * cluster.
+ */
 function whoseAddress({ id, name }: Question, zone: Zone): Answer | undefined {
   const address = name.slice(0, -reverse.length).split(".").reverse().join(".")
   const own = zone.services().find(({ spec }) => spec?.clusterIP === address)
@@ -87,7 +90,7 @@ function whoseAddress({ id, name }: Question, zone: Zone): Answer | undefined {
   )
 }
 
-/** `name`: the labels in front of the namespace: a Service, a host of it, or a port of it. */
+/** `name` holds the labels before the namespace. They identify a Service, or one of its hosts or ports. */
 function inService(zone: Zone, namespace: string, name: readonly string[]): Found {
   if (name.length === 0) return zone.namespaceExists(namespace) ? [] : "no such name"
   const own = zone.service(namespace, name.at(-1) ?? "")
@@ -99,7 +102,8 @@ function inService(zone: Zone, namespace: string, name: readonly string[]): Foun
   if (port) return ports.some((each) => namesPort(port, each)) ? [] : "no such name"
   if (name.length > 2 || clusterIP === "") return "no such name"
   if (name.length === 1 && clusterIP !== "None") return [clusterIP]
-  // Whatever its address, a Service's endpoints have names of their own. Without any that is ready, a headless one has no name itself.
+  // Endpoints have their own DNS names whether or not the Service is headless. A headless Service without ready
+  // endpoints has no record.
   const hosts = readyOf(own, zone.slices(namespace, own.metadata.name)).filter(
     (host) => name.length === 1 || labelOf(host) === name[0],
   )
@@ -158,7 +162,7 @@ function readyOf(service: Service, slices: readonly EndpointSlice[]): readonly H
   )
 }
 
-/** "10-244-1-2.default.pod": whatever address is named, as `pods insecure` answers it. */
+/** Resolves "10-244-1-2.default.pod" to the address in the name without checking for a Pod, like `pods insecure`. */
 function inPods(zone: Zone, namespace: string, name: readonly string[]): Found {
   if (!zone.namespaceExists(namespace)) return "no such name"
   if (name.length === 0) return []
@@ -166,6 +170,6 @@ function inPods(zone: Zone, namespace: string, name: readonly string[]): Found {
   return name.length === 1 && parseAddress(address)?.family === 4 ? [address] : "no such name"
 }
 
-/** The Service that a slice is of. */
+/** The "namespace/name" of the Service that an EndpointSlice belongs to. */
 export const serviceOf = ({ metadata }: ApiObject): string =>
   `${metadata.namespace}/${metadata.labels?.["kubernetes.io/service-name"]}`

@@ -1,4 +1,4 @@
-// The name rules of the plugin rewrite.
+// The name rules of the `rewrite` plugin.
 import { compiled } from "../../shell/commands/patterns.ts"
 import { argumentError, CorefileError, type Directive } from "./syntax.ts"
 import { normalName } from "./zones.ts"
@@ -14,7 +14,7 @@ export interface Rewrite {
 const matchTypes = ["exact", "prefix", "suffix", "substring", "regex"]
 const otherRules = ["class", "type", "edns0", "ttl", "cname", "rcode"]
 
-/** `note` is told what is not simulated. */
+/** `note` is called for each setting that is not simulated. */
 export function readRewrite(directive: Directive, note: (what: string) => void): readonly Rewrite[] {
   const words = [...directive.args, ...directive.options.flatMap(({ name, args }) => [name, ...args])]
   if (words.length === 0) throw argumentError(directive)

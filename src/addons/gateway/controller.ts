@@ -30,7 +30,7 @@ interface ControllerState {
   /** Polls that wait for a change. The fabric resets them when the process ends. */
   readonly unanswered: Table<number, IncomingHttp>
   nextPoll: number
-  /** Writes without a response. No pass starts while there are any. */
+  /** The writes in flight. No reconcile pass starts until they finish. */
   writing: number
   stale: boolean
   /** Passes in a row in which a write failed. */

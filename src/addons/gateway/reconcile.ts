@@ -1,4 +1,4 @@
-// From the controller's caches to status updates, data planes and proxy configurations. Pure.
+// A pure function from the controller's caches to status updates, data planes and proxy configurations.
 import { keyOf, type ApiObject } from "../../api/meta.ts"
 import { equalJson, type Json } from "../../base/json.ts"
 import type { Ask } from "../../client/api-client.ts"

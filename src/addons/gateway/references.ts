@@ -1,4 +1,5 @@
-// Resolves references to Services and Secrets. One that crosses namespaces needs a ReferenceGrant in its target's.
+// Resolves references to Services and Secrets. A cross-namespace reference needs a ReferenceGrant in the target
+// namespace.
 import type { ApiObject } from "../../api/meta.ts"
 import { certificateIn } from "../../api/x509/server-certificates.ts"
 import type { JsonObject } from "../../base/json.ts"

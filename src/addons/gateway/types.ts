@@ -121,7 +121,7 @@ export interface Snapshot {
 export const named = <T extends ApiObject>(objects: readonly T[], key: string): T | undefined =>
   objects.find(({ metadata: { namespace, name } }) => (namespace ? `${namespace}/${name}` : name) === key)
 
-/** The "namespace/name" of what an object refers to. */
+/** The "namespace/name" of a reference's target. */
 export const targetKey = ({ metadata }: ApiObject, { namespace, name }: Reference): string =>
   `${namespace ?? metadata.namespace}/${name}`
 

@@ -2,7 +2,7 @@ import { RE2JS } from "re2js"
 import type { ApiObject } from "../../api/meta.ts"
 import { compiled } from "../../shell/commands/patterns.ts"
 
-/** What of an Ingress matters to who routes by it. */
+/** The fields of an Ingress that routing reads. */
 export interface Ingress extends ApiObject {
   readonly spec?: {
     readonly ingressClassName?: string
@@ -23,7 +23,7 @@ interface Backend {
   readonly service?: { readonly name: string; readonly port?: { readonly name?: string; readonly number?: number } }
 }
 
-/** Where a request goes: a port of a Service, by its number or name, and the path that is asked for there. */
+/** The target of a request: a Service port (number or name) and the path to request from it. */
 export interface Route {
   readonly ingress: Ingress
   readonly service: string
@@ -37,13 +37,13 @@ interface Found {
   readonly path: Path
 }
 
-/** Those that have an effect are listed in api/kinds/networking/ingress-not-simulated.ts. */
+/** The annotations that have an effect are listed in api/kinds/networking/ingress-not-simulated.ts. */
 export const annotationOf = ({ metadata }: Ingress, name: string): string | undefined =>
   metadata.annotations?.[`nginx.ingress.kubernetes.io/${name}`]
 
 /**
- * Where ingress-nginx sends a request: the rule of just this host before one of all hosts of a domain before one of any host, there the exact path
- * before the longest beginning, and of two alike the older one. Undefined where nothing is said of it.
+ * Routes a request as ingress-nginx does. An exact host beats a wildcard host, which beats a rule without a host. Then
+ * an exact path beats the longest prefix, and the older Ingress wins a tie. Returns undefined if nothing matches.
  *
  * https://kubernetes.io/docs/concepts/services-networking/ingress/#path-types
  */
@@ -56,7 +56,7 @@ export function routeOf(ingresses: readonly Ingress[], host: string, asked: stri
       (http?.paths ?? []).map((each): Found => ({ ingress, host: own, path: each })),
     ),
   )
-  // Once a host has rules, those for any host have no say for it.
+  // If a host has its own rules, less specific rules do not apply to it.
   const level = (
     [
       (own) => own === host,
@@ -81,7 +81,7 @@ function towards(ingress: Ingress, { service }: Backend, path: string): Route | 
     : undefined
 }
 
-/** With a rewrite nginx takes the path as a pattern. What is none counts as a text. */
+/** With a rewrite target, nginx treats the path as a regular expression. An invalid one is matched literally. */
 const patternOf = ({ ingress, path }: Found): RE2JS | undefined =>
   annotationOf(ingress, "rewrite-target") ? compiled(`^${path.path ?? "/"}`, RE2JS.CASE_INSENSITIVE) : undefined
 
@@ -96,7 +96,7 @@ function fitsPath(found: Found, path: string): boolean {
 
 const weightOf = ({ path: { path = "/", pathType } }: Found): number => (pathType === "Exact" ? 1_000_000 : path.length)
 
-/** The path that the Pod is asked for. What follows it stays as it was. */
+/** The path to request from the Pod. The query and fragment are unchanged. */
 function rewritten(found: Found, asked: string): string {
   const target = annotationOf(found.ingress, "rewrite-target")
   const [path = ""] = asked.split(/[?#]/)

@@ -13,7 +13,7 @@ const node = (name: string, podCIDR: string, address: string): ApiObject =>
     status: { addresses: [{ type: "InternalIP", address }] },
   }) as ApiObject
 
-test("nodes that have each other's blocks by now, as a new list tells, are reached by these", () => {
+test("routes are correct after a relist shows that two nodes swapped Pod CIDRs", () => {
   const context = { stack: {}, host: 1, fabric: { places: [{ address: "10.0.0.9" }] } } as unknown as Context
   const [a, b] = [node("a", "10.244.1.0/24", "10.0.0.1"), node("b", "10.244.2.0/24", "10.0.0.2")]
   const news = (object: ApiObject, before?: ApiObject) => ({

@@ -3,10 +3,10 @@ import { utf8ToBytes } from "@noble/hashes/utils.js"
 import { memoised } from "../../base/memo.ts"
 
 const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"
-/** A chain's name has at most 28 characters: what is left for the hash. */
+/** A chain name has at most 28 characters, which leaves this many for the hash. */
 const hashLength = 16
 
-/** The hash in a chain's name: the first sixteen characters of base32 of the SHA-256 of what it is for. Upstream: portProtoHash. */
+/** The hash in a chain name: the first 16 base32 characters of the SHA-256 of `text`. Upstream: portProtoHash. */
 const hashOf = memoised((text): string => {
   const bits = Array.from(sha256(utf8ToBytes(text)).slice(0, (hashLength * 5) / 8), (byte) =>
     byte.toString(2).padStart(8, "0"),
@@ -18,10 +18,13 @@ const hashOf = memoised((text): string => {
 
 type ServiceChain = "SVC" | "SVL" | "EXT"
 
-/** The chain of a Service's port: to all its endpoints (SVC), to those of this node (SVL), or for what comes from outside (EXT). `name` as in {@link ServicePort}. */
+/**
+ * The chain of a Service port: for all endpoints (SVC), node-local endpoints (SVL) or external traffic (EXT). `name` is
+ * as in {@link ServicePort}.
+ */
 export const serviceChain = (kind: ServiceChain, name: string, protocol: string): string =>
   `KUBE-${kind}-${hashOf(name + protocol)}`
 
-/** The chain that leads to one endpoint ("address:port") of a Service's port. */
+/** The chain for one endpoint ("address:port") of a Service port. */
 export const endpointChain = (name: string, protocol: string, endpoint: string): string =>
   `KUBE-SEP-${hashOf(name + protocol + endpoint)}`

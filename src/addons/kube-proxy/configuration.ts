@@ -1,4 +1,4 @@
-// What kube-proxy reads when it starts. https://kubernetes.io/docs/reference/config-api/kube-proxy-config.v1alpha1/
+// kube-proxy's startup configuration. https://kubernetes.io/docs/reference/config-api/kube-proxy-config.v1alpha1/
 import { goQuote } from "../../api/go-text.ts"
 import { parseCidr } from "../../base/cidr.ts"
 import { textAt } from "../../base/json-path.ts"

@@ -3,7 +3,7 @@ import { answerAsk, type ProcessAsk } from "../../containers/programs/contract.t
 import type { Context } from "../../sim/types.ts"
 import type { EndpointSlice, Service } from "./services.ts"
 
-/** What a Service's health check node port reports. */
+/** The response of a Service's health check node port. */
 interface HealthCheck {
   readonly namespace: string
   readonly name: string

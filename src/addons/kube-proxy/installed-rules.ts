@@ -1,10 +1,10 @@
 import { deepFreeze } from "../../base/freeze.ts"
 import type { Chains, Rule, Tables } from "../../net/netfilter.ts"
 
-/** A chain that kube-proxy makes and never uses: where it is gone, somebody has flushed the tables. */
+/** A chain that kube-proxy creates but never uses. If it is missing, the tables were flushed. */
 export const canary = "KUBE-PROXY-CANARY"
 
-/** The chains that are written at every sync, whatever has changed. */
+/** The chains that every sync rewrites. */
 const always: readonly string[] = [
   "KUBE-SERVICES",
   "KUBE-EXTERNAL-SERVICES",
@@ -16,8 +16,9 @@ const always: readonly string[] = [
 ]
 
 /**
- * What is in force once kube-proxy has written what it wants into tables that somebody has changed by hand. It keeps what is not its own. Only a full
- * sync brings back the jumps from netfilter's own chains, and chains of Services that are as they were. Upstream: syncProxyRules.
+ * Merges kube-proxy's desired rules into tables that were edited by hand, keeping the chains that it does not own. Only
+ * a full sync restores the jumps from the built-in chains and the chains of unchanged Services. Upstream:
+ * syncProxyRules.
  */
 export function written(found: Tables, wanted: Tables, wantedBefore: Tables | undefined, full: boolean): Tables {
   const merged = (found: Chains = {}, wanted: Chains = {}, before: Chains = {}): Chains => {
@@ -37,13 +38,13 @@ export function written(found: Tables, wanted: Tables, wantedBefore: Tables | un
     mangle: merged(found.mangle, wanted.mangle, wantedBefore?.mangle),
     ...(policies ? { policies } : {}),
   }
-  // Machines on which nothing else is left share one table again.
+  // Without foreign rules, return the desired tables so that machines share one object again.
   return same(left, wanted) ? wanted : deepFreeze(left)
 }
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
-/** Rules that are missing come first. */
+/** Prepends the jump rules that are missing. */
 const withJumps = (there: readonly Rule[], jumps: readonly Rule[]): readonly Rule[] => [
   ...jumps.filter((jump) => !there.some((rule) => same(rule, jump))),
   ...there,

@@ -1,4 +1,4 @@
-// What kube-proxy 1.36 accepts, whether or not it is simulated.
+// The flags that kube-proxy 1.36 accepts, whether or not they are simulated.
 import { fieldTable } from "../../config/config-file.ts"
 import { flagTable } from "../../config/flags.ts"
 

@@ -22,14 +22,20 @@ interface KubeProxyState {
   readonly place: Place
   /** When the rules were last written; undefined until they have been. */
   syncedAt: Micros | undefined
-  /** What it wanted then; when all of that was written last, whatever was there; and since when it looks. */
+  /**
+   * The desired tables of the last sync. The next two fields are the time of the last full sync and the start of the
+   * canary check interval.
+   */
   wanted: Tables | undefined
   fullAt: Micros
   readonly origin: Micros
   healthChecks?: HealthChecks
 }
 
-/** Without a container, on a machine that joined the network as it is: what is else in the files of its ConfigMap. */
+/**
+ * The settings of a kube-proxy that runs directly on a machine, without a container. Otherwise they come from its
+ * ConfigMap files.
+ */
 interface Joined {
   readonly server: string
   readonly clusterCidr: string
@@ -38,16 +44,16 @@ interface Joined {
 
 /** iptables.minSyncPeriod of its configuration. */
 const minSync = seconds(1)
-/** It looks so often whether somebody has flushed the tables (iptables.syncPeriod), and writes all of them anew so often, come what may. */
+/** Intervals between checks for flushed tables (iptables.syncPeriod) and between unconditional full syncs. */
 const lookPeriod = seconds(30)
 const fullPeriod = minutes(60)
-/** What iptables-restore takes for a small table. */
+/** The duration of iptables-restore for a small table. */
 const restoreMicros = millis(10)
 const folder = "/var/lib/kube-proxy"
 
 /**
- * kube-proxy in iptables mode: it keeps its host's rules as Services and EndpointSlices want them. Woken by these, at most once a second.
- * What it has written stays in force when it ends.
+ * kube-proxy in iptables mode. It syncs its host's rules when Services or EndpointSlices change, at most once a second.
+ * The rules remain after it exits.
  */
 export const kubeProxy: Program<KubeProxyState> = {
   name: "kube-proxy",
@@ -94,7 +100,7 @@ export const kubeProxy: Program<KubeProxyState> = {
   },
 }
 
-/** Whether its rules have been written: what its health answers. */
+/** Whether the rules have been written once. The health check reports this. */
 export const isSynced = ({ syncedAt }: KubeProxyState): boolean => syncedAt !== undefined
 
 function begun(context: Context, own: Asker, { server, clusterCidr, credentials }: Joined): KubeProxyState {
@@ -120,7 +126,7 @@ function begun(context: Context, own: Asker, { server, clusterCidr, credentials 
   }
 }
 
-/** What its ConfigMap says, which it finds as files; undefined where that can't be read: it says so. */
+/** Reads the settings from the mounted ConfigMap. Logs an error and returns undefined if that fails. */
 function configured(context: Context, process: ProcessConfig): Joined | undefined {
   const files = filesOf(context, process)
   const read = (file: string, field: RegExp): string | undefined =>
@@ -144,7 +150,10 @@ function syncSoon(state: KubeProxyState, context: Context): void {
   if (armed === undefined || armed > at) context.timer("proxy/sync", at, { type: "proxy/sync" } satisfies Body)
 }
 
-/** Somebody else has changed the rules. Where the canary is gone its next look finds that, else only what writes them anew anyway mends it. */
+/**
+ * Handles an external change to the rules. The next check detects a missing canary chain. Other changes are repaired
+ * only when a sync rewrites them.
+ */
 function changed(state: KubeProxyState, context: Context): void {
   if (state.syncedAt === undefined) return
   if (!isThere(context))
@@ -172,7 +181,7 @@ function sync(state: KubeProxyState, context: Context, full = state.wanted === u
   }))
   const wanted = tablesFor(backed, state.place)
   const found = networkOf(context).tables
-  // Where nobody has touched them, machines that saw the same share one table.
+  // Unless the rules were edited by hand, machines with the same inputs share one tables object.
   setTables(context, found === noTables || found === state.wanted ? wanted : written(found, wanted, state.wanted, full))
   state.wanted = wanted
   state.healthChecks = syncHealthChecks(

@@ -2,7 +2,7 @@ import { deepFreeze } from "../../base/freeze.ts"
 import type { ApiObject } from "../../api/meta.ts"
 import type { Protocol } from "../../net/netfilter.ts"
 
-/** What of a Service's spec and status matters for rules. */
+/** The fields of a Service that the rules depend on. */
 export interface Service extends ApiObject {
   readonly spec?: {
     readonly type?: string
@@ -45,13 +45,13 @@ export interface Endpoint {
   readonly port: number
   readonly node: string | undefined
   readonly ready: boolean
-  /** It ends, and still serves: asked only where nobody is ready. */
+  /** Terminating but still serving. Used only if no endpoint is ready. */
   readonly ending: boolean
 }
 
-/** One port of a Service, and who serves it. */
+/** One port of a Service, with its endpoints. */
 export interface ServicePort {
-  /** "namespace/name:port", without the port's name where it has none. */
+  /** "namespace/name:port", or "namespace/name" for an unnamed port. */
   readonly name: string
   readonly protocol: Protocol
   readonly clusterIP: string
@@ -60,7 +60,7 @@ export interface ServicePort {
   readonly externalIPs: readonly string[]
   readonly loadBalancerIPs: readonly string[]
   readonly healthCheckNodePort: number
-  /** How long a client keeps its endpoint; undefined where it does not. */
+  /** The session affinity timeout, or undefined without affinity. */
   readonly affinitySeconds: number | undefined
   readonly externalLocal: boolean
   readonly internalLocal: boolean
@@ -69,7 +69,10 @@ export interface ServicePort {
 
 const protocols: readonly string[] = ["tcp", "udp"] satisfies Protocol[]
 
-/** The ports of a Service that rules are made for: none of one without an address of its own. `slices` are those of the Service. Upstream: proxy.ServiceChangeTracker. */
+/**
+ * The ports of a Service that need rules. A Service without a cluster IP has none. `slices` are the Service's
+ * EndpointSlices. Upstream: proxy.ServiceChangeTracker.
+ */
 export function portsOf(service: Service, slices: readonly EndpointSlice[]): readonly ServicePort[] {
   const { spec = {}, status } = service
   const { clusterIP = "" } = spec
@@ -104,7 +107,7 @@ export function portsOf(service: Service, slices: readonly EndpointSlice[]): rea
   })
 }
 
-/** Who serves a port, in the order of their addresses, as upstream sorts them. */
+/** The endpoints of a port, sorted by address as upstream does. */
 function endpointsOf(slices: readonly EndpointSlice[], name: string, protocol: string): readonly Endpoint[] {
   const found = new Map<string, Endpoint>()
   for (const { endpoints = [], ports = [], addressType } of slices) {
@@ -124,14 +127,17 @@ function endpointsOf(slices: readonly EndpointSlice[], name: string, protocol: s
         ready,
         ending: serving && (conditions.terminating ?? false),
       }
-      // A Pod that moves between slices is in both for a while: the ready one counts.
+      // A Pod that moves between slices is briefly in both. Prefer the ready entry.
       if (!found.get(`${address}:${port}`)?.ready) found.set(`${address}:${port}`, endpoint)
     }
   }
   return [...found].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, endpoint]) => endpoint)
 }
 
-/** Those that get requests: the ready ones, or where there are none those that end and still serve. Upstream: CategorizeEndpoints. */
+/**
+ * The endpoints that receive traffic: the ready ones or, if there are none, those that are terminating but still
+ * serving. Upstream: CategorizeEndpoints.
+ */
 export function servingOf(endpoints: readonly Endpoint[], node?: string): readonly Endpoint[] {
   const there = node === undefined ? endpoints : endpoints.filter((each) => each.node === node)
   const ready = there.filter((each) => each.ready)

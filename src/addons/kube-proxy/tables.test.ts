@@ -43,7 +43,7 @@ const svc = serviceChain("SVC", "default/web:http", "tcp")
 const ext = serviceChain("EXT", "default/web:http", "tcp")
 const svl = serviceChain("SVL", "default/web:http", "tcp")
 
-/** Where the rules of a chain lead: chains by name, endpoints by address. */
+/** The targets of a chain's rules: chains by name, endpoints by address. */
 function targets({ nat }: Tables, chain: string): readonly string[] {
   return (nat[chain] ?? []).map(({ target }: Rule) => {
     if (target.type !== "jump") return target.type
@@ -59,7 +59,7 @@ describe("chains", () => {
     expect(serviceChain("SVC", "kube-system/kube-dns:dns-tcp", "tcp")).toBe("KUBE-SVC-ERIFXISQEP7F7OF4")
   })
 
-  it("lead from a Service's address to its ready endpoints, each with the same chance", () => {
+  it("balance a cluster IP evenly over its ready endpoints", () => {
     const got = tables(
       {},
       at("10.244.1.2", "node-1"),
@@ -78,7 +78,7 @@ describe("chains", () => {
     })
   })
 
-  it("follow from what a Service is, not from its revision, which another past of the world may have given to another one", () => {
+  it("depend on a Service's content, not its revision, which another branch may reuse", () => {
     const web = service()
     const moved = { ...web, spec: { ...web.spec, clusterIP: "10.96.0.10" } }
     const destinations = [web, moved].map(
@@ -87,7 +87,7 @@ describe("chains", () => {
     expect(destinations).toEqual(["10.96.0.9/32", "10.96.0.10/32"])
   })
 
-  it("hide an endpoint that asks its own Service from itself", () => {
+  it("masquerade hairpin traffic from an endpoint to its own Service", () => {
     const [chain] =
       tables({}, at("10.244.1.2", "node-1")).nat[svc]?.flatMap(({ target }) =>
         target.type === "jump" && target.chain.startsWith("KUBE-SEP") ? [target.chain] : [],
@@ -96,7 +96,7 @@ describe("chains", () => {
     expect([own?.match, own?.target]).toEqual([{ source: "10.244.1.2/32" }, { type: "jump", chain: "KUBE-MARK-MASQ" }])
   })
 
-  it("lead to those that end and still serve only where nobody is ready", () => {
+  it("use terminating endpoints that still serve only if none is ready", () => {
     const ending = at("10.244.2.2", "node-2", { ready: false, serving: true, terminating: true })
     expect(targets(tables({}, at("10.244.1.2", "node-1"), ending), svc)).toEqual(["KUBE-MARK-MASQ", "10.244.1.2:8080"])
     expect(targets(tables({}, at("10.244.1.2", "node-1", { ready: false }), ending), svc)).toEqual([
@@ -105,7 +105,7 @@ describe("chains", () => {
     ])
   })
 
-  it("refuse what is for a Service without endpoints", () => {
+  it("reject traffic for a Service without endpoints", () => {
     const got = tables({ type: "NodePort", ports: [{ name: "http", port: 80, nodePort: 30080 }] })
     expect(got.filter["KUBE-SERVICES"]).toEqual([
       {
@@ -122,7 +122,7 @@ describe("chains", () => {
     expect(targets(got, "KUBE-NODEPORTS")).toEqual([])
   })
 
-  it("masquerade what comes to a node port, or lead it to this node's endpoints only, as the Service says", () => {
+  it("masquerade node port traffic or keep it node-local, depending on externalTrafficPolicy", () => {
     const ports = [{ name: "http", port: 80, nodePort: 30080 }]
     const endpoints = [at("10.244.1.2", "node-1"), at("10.244.2.2", "node-2")]
     const cluster = tables({ type: "NodePort", ports }, ...endpoints)
@@ -137,7 +137,7 @@ describe("chains", () => {
     ])
   })
 
-  it("of a Service with affinity lead a client to where it went before, and remember where it goes", () => {
+  it("record a client's endpoint and reuse it under session affinity", () => {
     const got = tables({ sessionAffinity: "ClientIP" }, at("10.244.1.2", "node-1"), at("10.244.2.2", "node-2"))
     expect(got.nat[svc]?.map(({ match }) => match.recent?.seconds)).toEqual([
       undefined,
@@ -157,13 +157,13 @@ describe("chains", () => {
     ).toHaveLength(2)
   })
 
-  it("are not made for headless Services and names of other places", () => {
+  it("are not created for headless and ExternalName Services", () => {
     for (const spec of [{ clusterIP: "None" }, { type: "ExternalName", externalName: "example.org" }])
       expect(targets(tables(spec, at("10.244.1.2", "node-1")), "KUBE-SERVICES")).toEqual(["KUBE-NODEPORTS"])
   })
 })
 
-it("machines that saw the same share one table, but where a Service wants its node's own endpoints", () => {
+it("machines with the same inputs share one tables object, unless a Service has a Local traffic policy", () => {
   const [web, backing] = [service(), slice(at("10.244.1.2", "node-1"))]
   const of = (node: string, one: Service): Tables =>
     tablesFor([{ service: one, slices: [backing] }], { ...place, node })

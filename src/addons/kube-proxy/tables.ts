@@ -5,20 +5,20 @@ import { endpointChain, serviceChain } from "./chain-names.ts"
 import { canary } from "./installed-rules.ts"
 import { portsOf, servingOf, type Endpoint, type EndpointSlice, type Service, type ServicePort } from "./services.ts"
 
-/** Where the rules are for. */
+/** The node that the rules are generated for. */
 export interface Place {
   readonly node: string
-  /** The addresses of Pods; what comes from elsewhere to a Service's address is masqueraded. */
+  /** The Pod CIDR. Traffic from outside it to a cluster IP is masqueraded. */
   readonly clusterCidr: string
 }
 
-/** A Service with its slices. */
+/** A Service with its EndpointSlices. */
 export interface Backed {
   readonly service: Service
   readonly slices: readonly EndpointSlice[]
 }
 
-/** The rules of one Service: what each of the shared chains gets of it, and chains of its own. */
+/** The rules of one Service: its entries in the shared chains, and its own chains. */
 interface Part {
   readonly nat: Chains
   readonly filter: Chains
@@ -37,7 +37,10 @@ const [mark, reject, drop, accept]: readonly Target[] = [
   { type: "accept" },
 ]
 
-/** How netfilter's own chains lead to those of kube-proxy, whatever Services there are. Upstream: iptablesJumpChains. */
+/**
+ * The jumps from the built-in chains to kube-proxy's chains. They do not depend on any Service. Upstream:
+ * iptablesJumpChains.
+ */
 const hooks: Tables = deepFreeze({
   nat: {
     PREROUTING: [rule({}, jump("KUBE-SERVICES"), "kubernetes service portals")],
@@ -75,7 +78,7 @@ const hooks: Tables = deepFreeze({
   },
 })
 
-/** kube-proxy's last rule for Services: whatever is for one of this machine's own addresses may be for a node port. */
+/** The last rule of KUBE-SERVICES: traffic to a local address may be for a node port. */
 const nodePorts = deepFreeze(
   rule(
     { destinationLocal: true },
@@ -84,15 +87,15 @@ const nodePorts = deepFreeze(
   ),
 )
 
-/** So many computed things are remembered: many machines see the same Services. */
+/** Size limit of the per-Service cache. Many machines compute rules for the same Services. */
 const rememberedMax = 20_000
 const parts = new Map<string, Part>()
 const wholes = new Map<string, Tables>()
 const wholesMax = 100
 
 /**
- * The rules that a machine's netfilter is to hold so that Services work: pure, and remembered by what it reads, so that machines
- * that saw the same share one. Upstream: syncProxyRules of pkg/proxy/iptables.
+ * The netfilter rules that implement Services on a machine. Pure and memoized by its inputs, so machines with the same
+ * inputs share one result. Upstream: syncProxyRules in pkg/proxy/iptables.
  */
 export function tablesFor(services: readonly Backed[], place: Place): Tables {
   const keys = services.map((each) => keyOf(each, place))
@@ -119,11 +122,11 @@ export function tablesFor(services: readonly Backed[], place: Place): Tables {
   )
 }
 
-/** What the rules of a Service follow from: where none is for this machine's own endpoints, the same for all machines. */
+/** The cache key for a Service's rules. It includes the node only if the Service has a Local traffic policy. */
 function keyOf({ service, slices }: Backed, { node, clusterCidr }: Place): string {
   const { spec } = service
   const isLocal = spec?.externalTrafficPolicy === "Local" || spec?.internalTrafficPolicy === "Local"
-  // Two pasts of a world may have different objects under one revision.
+  // Two branches of a world may have different objects at the same revision.
   const read = [service, ...slices].map(
     (object) => `${object.metadata.uid}@${object.metadata.resourceVersion} ${hashValue(object)}`,
   )
@@ -150,7 +153,9 @@ const partOf = ({ service, slices }: Backed, place: Place): Part => {
   return deepFreeze({ nat: joined(ports.map(({ nat }) => nat)), filter: joined(ports.map(({ filter }) => filter)) })
 }
 
-/** What becomes of packets that have no endpoint to go to: all are gone, or none is on this machine and the policy is Local. */
+/**
+ * The verdict for packets without an endpoint: the Service has none at all, or none on this node under a Local policy.
+ */
 const refusal = (hasAny: boolean): { readonly target: Target; readonly why: string } =>
   hasAny
     ? { target: drop as Target, why: "has no local endpoints" }
@@ -241,7 +246,7 @@ function partOfPort(port: ServicePort, { node, clusterCidr }: Place): Part {
 const chainOf = ({ name, protocol }: ServicePort, { address, port }: Endpoint): string =>
   endpointChain(name, protocol, `${address}:${port}`)
 
-/** A client goes where it went before, if that is to be kept; else to each endpoint with the same chance. */
+/** With session affinity, a client returns to its previous endpoint. Otherwise each endpoint is equally likely. */
 function spread(port: ServicePort, endpoints: readonly Endpoint[]): readonly Rule[] {
   const seconds = port.affinitySeconds
   const comment = ({ address, port: own }: Endpoint): string => `${port.name} -> ${address}:${own}`
@@ -267,7 +272,7 @@ function spread(port: ServicePort, endpoints: readonly Endpoint[]): readonly Rul
   ]
 }
 
-/** An endpoint that asks its own Service must not see itself as the source; all else goes to it. */
+/** The rules of an endpoint chain: masquerade hairpin traffic, then DNAT to the endpoint. */
 function leading(port: ServicePort, { address, port: own, ...endpoint }: Endpoint): readonly Rule[] {
   const hairpin = rule({ source: `${address}/32` }, mark as Target, port.name)
   const dnat = rule({ protocol: port.protocol }, { type: "dnat", address, port: own }, port.name)

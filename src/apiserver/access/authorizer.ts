@@ -17,7 +17,7 @@ import { authorizeNode, nodeOfUser } from "./node-authorizer.ts"
 
 export interface Decision {
   readonly allowed: boolean
-  /** The authorizer that allowed the action, or the last one that was asked. */
+  /** The authorizer that allowed the action, or the last one consulted. */
   readonly by: typeof mastersGroup | "Node" | "RBAC" | "AlwaysAllow"
   /** As in a SubjectAccessReview; often empty. */
   readonly reason: string
@@ -25,7 +25,7 @@ export interface Decision {
 
 export const anonymousName = "system:anonymous"
 
-/** What the ClusterRole system:public-info-viewer lets everyone read. */
+/** The paths that the ClusterRole system:public-info-viewer lets everyone read. */
 export const publicPaths: readonly string[] = ["/healthz", "/livez", "/readyz", "/version", "/version/"]
 
 const isPublic = ({ isResourceRequest, verb, path }: Action): boolean =>

@@ -63,8 +63,8 @@ export function effectiveUser(
 }
 
 /**
- * What constrained impersonation requires instead of the verb `impersonate`: permission for this request and for this
- * identity. Undefined where it does not apply. Its modes for nodes are not simulated.
+ * The permissions that constrained impersonation requires instead of the verb `impersonate`: one for this request and
+ * one for this identity. Undefined if it does not apply. Its modes for nodes are not simulated.
  */
 function constrainedActions(name: string, identity: readonly Action[], request: Action): readonly Action[] | undefined {
   const isAccount = accountOfUser(name) !== undefined

@@ -1,4 +1,4 @@
-// The Node authorizer: a kubelet may read what its own Pods need, and write its own Node, Lease and Pods.
+// The Node authorizer: a kubelet may read the objects that its Pods need, and write its own Node, Lease and Pods.
 // https://kubernetes.io/docs/reference/access-authn-authz/node/
 import { exactField, parseFieldSelector } from "../../api/field-selectors.ts"
 import { goQuote } from "../../api/go-text.ts"
@@ -9,7 +9,7 @@ import type { Asking, MayAsk } from "../asks.ts"
 
 const nodePrefix = "system:node:"
 
-/** The name of the node whose kubelet a user is, if any. */
+/** The node name of a kubelet user, or undefined for other users. */
 export const nodeOfUser = ({ name, groups }: Identity): string | undefined =>
   name.startsWith(nodePrefix) && groups.includes("system:nodes") ? name.slice(nodePrefix.length) : undefined
 

@@ -1,4 +1,4 @@
-// Which objects the Pods of a node refer to. The Node authorizer lets a kubelet read only those.
+// An index of the objects that a node's Pods refer to. The Node authorizer lets a kubelet read only those.
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { ApiObject } from "../../api/meta.ts"
 import { configMapsOf, secretsOf } from "../../api/rules/pod-references.ts"
@@ -13,7 +13,7 @@ const volumesPrefix = `${registryRoot}persistentvolumes/`
 /** The etcd keys of bound Pods, under "NODE/KEY". */
 export type PodsByNode = Table<string, string>
 
-/** An object that a node asks for. */
+/** An object that a node requests. */
 export interface NodeReference {
   readonly node: string
   readonly resource: string

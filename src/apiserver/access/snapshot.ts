@@ -26,10 +26,10 @@ export type AccessSnapshot = { readonly policy: Policy } & {
 
 const prefixOf = (plural: string): string => `${registryRoot}${plural}/`
 
-/** A change under one of these prefixes calls for a new snapshot. */
+/** A change under one of these prefixes requires a new snapshot. */
 export const accessPrefixes: ReadonlySet<string> = new Set([...rbacPlurals, ...Object.values(plurals)].map(prefixOf))
 
-/** Until a server has read or written its first bindings, it decides by the default policy. */
+/** A server uses the default policy until it has read or written its first bindings. */
 export function takeSnapshot(
   caches: Readonly<Record<string, ResourceCache>>,
   previous?: AccessSnapshot,

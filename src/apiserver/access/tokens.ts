@@ -10,7 +10,7 @@ import { registryRoot } from "../resources.ts"
 export interface BoundObject {
   readonly prefix: string
   readonly key: string
-  /** Undefined if any object of that name will do. */
+  /** Undefined if any object with that name is accepted. */
   readonly uid: string | undefined
 }
 

@@ -2,7 +2,7 @@ import { expect, it } from "vitest"
 import type { ApiObject } from "../../api/meta.ts"
 import { ApiWorld } from "../../testing/apiserver.ts"
 
-it("an Ingress that names no class gets the default one, and one that names a class keeps it", () => {
+it("assigns the default class to an Ingress without one, and keeps an explicit class", () => {
   const world = new ApiWorld()
   const make = (name: string, spec: object = {}, annotations: object = {}): string | undefined => {
     const { body } = world.ask("POST", "/apis/networking.k8s.io/v1/namespaces/default/ingresses", {

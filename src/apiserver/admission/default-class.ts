@@ -21,7 +21,7 @@ export const defaultIngressClass = defaulting(
   "ingressClassName",
 )
 
-/** Writes the class that is marked as default into new objects that name none, where there is one. */
+/** A plugin that sets the default class, if one exists, on new objects that specify none. */
 function defaulting(
   name: string,
   plural: string,

@@ -18,8 +18,8 @@ const seconds = (object: ApiObject): (number | undefined)[] =>
     ({ tolerationSeconds }) => tolerationSeconds,
   )
 
-describe("how long a Pod stays on a node that went silent", () => {
-  it("is five minutes where the Pod does not say, and what it says where it does", () => {
+describe("tolerations for not-ready and unreachable nodes", () => {
+  it("default to five minutes unless the Pod has its own", () => {
     expect(seconds(admitted(pod([])))).toEqual([300, 300])
     expect(
       seconds(
@@ -35,7 +35,7 @@ describe("how long a Pod stays on a node that went silent", () => {
 })
 
 describeTable("admission-plugins", (cases) => {
-  it("is what Kubernetes' own cases expect", () => {
+  it("match upstream's test cases", () => {
     for (const { value } of casesOf(cases, "TestForgivenessAdmission") as unknown as readonly {
       readonly value: { readonly requestedPod: ApiObject; readonly expectedPod: ApiObject }
     }[])

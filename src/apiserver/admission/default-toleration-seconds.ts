@@ -16,7 +16,7 @@ interface Tolerant extends ApiObject {
 export const tolerationSeconds = 300
 const keys = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]
 
-/** A Pod that does not say how long it stays on a node that is not ready or cannot be reached stays this long. */
+/** Adds tolerations with these durations for not-ready and unreachable nodes, unless the Pod has its own. */
 export const toleratingFor = (notReadySeconds: number, unreachableSeconds: number): AdmissionPlugin => ({
   name: "DefaultTolerationSeconds",
   handles: ({ operation, resource, subresource }) =>
@@ -44,5 +44,5 @@ export const toleratingFor = (notReadySeconds: number, unreachableSeconds: numbe
   },
 })
 
-/** By default it stays five minutes. */
+/** The plugin with the default of five minutes. */
 export const defaultTolerationSeconds = toleratingFor(tolerationSeconds, tolerationSeconds)

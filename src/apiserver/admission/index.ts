@@ -20,7 +20,7 @@ import { dynamicPlugins } from "./dynamic/index.ts"
 import { claimResize } from "./claim-resize.ts"
 import { podResizeValidator } from "./pod-resize.ts"
 
-/** The plugins that are on, in upstream's order. */
+/** The enabled plugins, in upstream's order. */
 export const admissionPlugins: readonly AdmissionPlugin[] = [
   namespaceLifecycle,
   limitRanger,

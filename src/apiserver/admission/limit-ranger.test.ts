@@ -7,7 +7,7 @@ import { casesOf, describeTable } from "../../testing/tables.ts"
 
 const core = "/api/v1/namespaces/default"
 
-/** A server whose namespace has these limits. */
+/** An API server with these limits in the default namespace. */
 function limited(...limits: readonly object[]): ApiWorld {
   const world = new ApiWorld()
   world.account()
@@ -44,7 +44,7 @@ function refusal(world: ApiWorld, method: "POST" | "PATCH", path: string, body: 
 }
 
 describe("a LimitRange", () => {
-  it("gives containers what they do not say themselves, and notes it", () => {
+  it("sets missing requests and limits on containers, and records that in an annotation", () => {
     const world = limited({
       type: "Container",
       default: { cpu: "500m", memory: "1Gi" },
@@ -68,7 +68,7 @@ describe("a LimitRange", () => {
     )
   })
 
-  it("refuses Pods that are too small, too large or too uneven, all at once", () => {
+  it("rejects a Pod with all of its minimum, maximum and ratio violations at once", () => {
     const world = limited({
       type: "Pod",
       min: { cpu: "100m" },
@@ -87,7 +87,7 @@ describe("a LimitRange", () => {
     expect(refusal(world, "POST", "pods", podOf({ limits: { cpu: "1", memory: "1Gi" } }))).toBe("")
   })
 
-  it("holds for Pods that are resized, not for other changes of them, and for every change of a claim", () => {
+  it("applies to Pod resizes but not other Pod updates, and to every update of a claim", () => {
     const world = new ApiWorld()
     world.account()
     world.object("POST", `${core}/pods`, podOf({ limits: { cpu: "2" } }))

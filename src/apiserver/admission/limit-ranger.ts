@@ -7,7 +7,7 @@ import { registryRoot } from "../resources.ts"
 import { isOfPods, refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
 
 /**
- * Keeps Pods and claims within the LimitRanges of their namespace, and gives containers what these say is usual.
+ * Enforces a namespace's LimitRanges on Pods and claims, and applies their defaults to containers.
  * https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#limitranger
  */
 export const limitRanger: AdmissionPlugin = {
@@ -16,7 +16,7 @@ export const limitRanger: AdmissionPlugin = {
   handles(attributes) {
     const { operation, resource, subresource, old } = attributes
     if (operation === "DELETE" || old?.metadata.deletionTimestamp) return false
-    // Pods change their sizes by that subresource alone.
+    // A Pod's resources can change only through the resize subresource.
     return (
       isOfPods(attributes, operation === "CREATE" ? "" : "resize") ||
       (resource.prefix === `${registryRoot}persistentvolumeclaims/` && subresource === "")

@@ -8,7 +8,7 @@ const immortal = ["default", "kube-system", "kube-public"]
 const namespaces = { group: "", resource: "namespaces" }
 
 /**
- * Nothing is created in a namespace that is not there or is going; three namespaces are never deleted.
+ * Rejects creating objects in a missing or terminating namespace, and deleting the three system namespaces.
  * https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#namespacelifecycle
  */
 export const namespaceLifecycle: AdmissionPlugin = {

@@ -10,7 +10,7 @@ const containersOf = (object: ApiObject | undefined): Pod["spec"]["containers"] 
   return [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])]
 }
 
-/** An update counts only if it brings a new image. */
+/** An update is checked only if it adds a new image. */
 const alwaysPullImages: AdmissionPlugin = {
   name: "AlwaysPullImages",
   handles(attributes) {

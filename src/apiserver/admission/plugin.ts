@@ -7,20 +7,19 @@ import type { AccessSnapshot } from "../access/snapshot.ts"
 import { recordStep, settle, type Asking, type MayAsk } from "../asks.ts"
 import type { Resource, Resources } from "../resources.ts"
 
-/** A write on its way to the store, as admission sees it. */
+/** A write request as admission plugins see it. */
 export interface Attributes {
   readonly operation: "CREATE" | "UPDATE" | "DELETE" | "CONNECT"
   readonly resource: Resource
   readonly subresource: string
   readonly namespace: string
-  /** Empty while a name is to be generated. */
+  /** Empty if the name has yet to be generated. */
   readonly name: string
   readonly user: User
-  /** What is written, for plugins that mutate to change in place; the old object where something is deleted. */
+  /** The object to write, which mutating plugins change in place. For a deletion, the old object. */
   readonly object: ApiObject
   readonly old: ApiObject | undefined
   readonly now: Instant
-  /** Nothing will be written. */
   readonly dryRun: boolean
   readonly access: AccessSnapshot
   readonly podSecurity: PodSecurityConfiguration
@@ -39,20 +38,21 @@ export interface Reinvocation {
 }
 
 /**
- * One rule that every write passes. `mutate` runs before the kind's own preparation and validation, `validate` after them; either
- * refuses by giving a Status. They run inside a flow: what they must know beside their arguments they ask.
+ * An admission plugin. `mutate` runs before the kind's own preparation and validation, and `validate` after them.
+ * Either rejects the write by returning a Status. Both run inside the request's flow, so they yield server calls for
+ * any other data they need.
  */
 export interface AdmissionPlugin {
   readonly name: string
-  /** Whether `mutate` has changed what is written, where that is not so for all it handles. */
+  /** Whether `mutate` changed the object. If absent, every handled write counts as changed. */
   changed?(attributes: Attributes): boolean
-  /** Whether it has anything to say to this write; what it does not handle costs nothing. */
+  /** Whether the plugin applies to this write. Other writes skip it at no cost. */
   handles(attributes: Attributes): boolean
   mutate?(attributes: Attributes): MayAsk<Status | undefined>
   validate?(attributes: Attributes): MayAsk<Status | undefined>
 }
 
-/** Runs one half of all plugins, in order, until one refuses. */
+/** Runs one phase of all plugins in order, until one rejects the write. */
 export function* admit(
   plugins: readonly AdmissionPlugin[],
   phase: "mutate" | "validate",
@@ -73,21 +73,21 @@ export function* admit(
   return yield* admit(plugins, phase, attributes)
 }
 
-/** The plugins that have changed a write. */
+/** The names of the plugins that mutated a write. */
 export const changing = (plugins: readonly AdmissionPlugin[], attributes: Attributes): readonly string[] =>
   plugins.flatMap((plugin) =>
     plugin.mutate && plugin.handles(attributes) && (plugin.changed?.(attributes) ?? true) ? [plugin.name] : [],
   )
 
-/** Runs both halves, for writes between which nothing happens. */
+/** Runs both phases back to back, for writes that need no step between them. */
 export function* admitted(plugins: readonly AdmissionPlugin[], attributes: Attributes): Asking<Status | undefined> {
   return (yield* admit(plugins, "mutate", attributes)) ?? (yield* admit(plugins, "validate", attributes))
 }
 
-/** A plugin's 403. An object without a name yet goes by what its name will begin with (upstream's admission.NewForbidden). */
+/** A plugin's 403. An object without a name is identified by its generateName (upstream's admission.NewForbidden). */
 export const refuse = ({ resource, name, object }: Attributes, why: string): Status =>
   forbidden(resource.name, name || object.metadata.name || object.metadata.generateName || "Unknown", why)
 
-/** Whether a write is about Pods themselves, or about that part of them. */
+/** Whether a write targets Pods, or the given subresource of Pods. */
 export const isOfPods = ({ resource: { kind }, subresource }: Attributes, part = ""): boolean =>
   kind.kind === "Pod" && kind.group === "" && subresource === part

@@ -5,7 +5,7 @@ import { cached } from "../asks.ts"
 import { registryRoot } from "../resources.ts"
 import { isOfPods, refuse, type AdmissionPlugin } from "./plugin.ts"
 
-/** Refuses a resize that could never fit, because it asks for more than the Pod's node has. */
+/** Rejects a resize that requests more than the Pod's node has. */
 export const podResizeValidator: AdmissionPlugin = {
   name: "PodResizeValidator",
   handles: (attributes) => attributes.operation === "UPDATE" && isOfPods(attributes, "resize"),

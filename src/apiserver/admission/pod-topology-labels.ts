@@ -11,7 +11,8 @@ interface Binding extends ApiObject {
 const copied = ["topology.kubernetes.io/zone", "topology.kubernetes.io/region"]
 
 /**
- * The labels that say where a node is: a Pod gets them too, with its binding or, where it is made for a node, at once; over what it had.
+ * Copies a node's topology labels to a Pod, overwriting existing values. This happens on binding, or on creation if
+ * nodeName is set.
  * https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#podtopologylabels
  */
 export const podTopologyLabels: AdmissionPlugin = {

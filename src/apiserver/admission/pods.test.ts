@@ -14,20 +14,20 @@ const podOf = (spec: object = {}, metadata: object = { name: "web" }): object =>
   spec: { containers: [{ name: "c", image: "nginx" }], ...spec },
 })
 
-/** The Pod that was made of it, or why it was refused. */
+/** Creates a Pod and returns it, or the error message. */
 function ask(world: ApiWorld, spec: object = {}, metadata?: object): Pod | string {
   const { status, body } = world.ask("POST", pods, podOf(spec, metadata))
   return status === 201 ? (body as unknown as Pod) : `${status} ${(body as unknown as Status).message}`
 }
 
-describe("the account under which a Pod runs", () => {
+describe("a Pod's ServiceAccount", () => {
   function open(account: object = {}): ApiWorld {
     const world = new ApiWorld()
     world.ask("POST", accounts, { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "default" }, ...account })
     return world
   }
 
-  it("is the namespace's, and brings its token to every container that has nothing in its place", () => {
+  it('is "default" unless set, and its token is mounted in every container without a mount at that path', () => {
     const own = {
       name: "own",
       image: "nginx",
@@ -48,7 +48,7 @@ describe("the account under which a Pod runs", () => {
     expect(pod.spec.volumes?.[1]?.projected?.sources).toHaveLength(3)
   })
 
-  it("may keep its token to itself, and lends its pull secrets to Pods without any", () => {
+  it("can disable the token mount, and provides pull secrets to Pods without any", () => {
     const world = open({ automountServiceAccountToken: false, imagePullSecrets: [{ name: "registry" }] })
     const { spec } = ask(world) as Pod
     expect([spec.volumes, spec.imagePullSecrets]).toEqual([undefined, [{ name: "registry" }]])
@@ -60,7 +60,7 @@ describe("the account under which a Pod runs", () => {
     expect([other.spec.volumes?.length, other.spec.imagePullSecrets]).toEqual([1, [{ name: "own" }]])
   })
 
-  it("must be there: the default one is waited for a while, as its controller may be about to make it", () => {
+  it("must exist, but the server briefly waits for the controller to create the default one", () => {
     const world = new ApiWorld()
     const began = world.world.now
     expect(ask(world, { serviceAccountName: "ghost" }, { generateName: "web-" })).toBe(
@@ -78,7 +78,7 @@ describe("the account under which a Pod runs", () => {
     expect(world.response(n)?.status).toBe(201)
   })
 
-  it("is no mirror Pod's, which may lean on nothing", () => {
+  it("is not set on a mirror Pod, which may not reference accounts or Secrets", () => {
     const world = new ApiWorld()
     const mirror = { name: "web", annotations: { "kubernetes.io/config.mirror": "x" } }
     expect(ask(world, { serviceAccountName: "default" }, mirror)).toBe(
@@ -92,7 +92,7 @@ describe("the account under which a Pod runs", () => {
 })
 
 describe("the priority of a Pod", () => {
-  it("is that of its class, and cannot be said beside it", () => {
+  it("comes from its PriorityClass and cannot be set to another value", () => {
     const world = new ApiWorld()
     world.account()
     world.object("POST", classes, {
@@ -118,7 +118,7 @@ describe("the priority of a Pod", () => {
     )
   })
 
-  it("stays where an update leaves it out", () => {
+  it("is kept if an update omits it", () => {
     const world = new ApiWorld()
     world.account()
     const { spec, ...pod } = ask(world) as Pod
@@ -175,7 +175,7 @@ describe("the priority of a Pod", () => {
   })
 })
 
-test("a Pod that is made for a node learns at once where that is", () => {
+test("a Pod created with a nodeName gets its node's topology labels immediately", () => {
   const world = new ApiWorld()
   world.account()
   const labels = { "topology.kubernetes.io/zone": "zone-a", "topology.kubernetes.io/region": "region-1", other: "x" }

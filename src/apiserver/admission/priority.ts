@@ -10,7 +10,7 @@ import { isOfPods, refuse, type AdmissionPlugin, type Attributes } from "./plugi
 const classes = `${registryRoot}priorityclasses/`
 
 /**
- * Gives each new Pod the number behind its priority class, and keeps that there is at most one class for those that name none.
+ * Sets each new Pod's priority from its PriorityClass, and allows at most one global default class.
  * https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#priority
  */
 export const priority: AdmissionPlugin = {
@@ -34,7 +34,7 @@ export const priority: AdmissionPlugin = {
   },
 }
 
-/** An update may leave the numbers out; what it changes of them, validation refuses. */
+/** Restores the priority fields if an update omits them. Validation rejects changes to them. */
 function keep({ object, old }: Attributes): undefined {
   const [spec, before] = [(object as Pod).spec, (old as Pod).spec]
   if (spec.priority === undefined && before.priority !== undefined) spec.priority = before.priority
@@ -67,7 +67,7 @@ function* resolve(attributes: Attributes): Asking<Status | undefined> {
   return undefined
 }
 
-/** The class of Pods that name none: should there be several after a race, the one with the lowest value. */
+/** The global default PriorityClass. If a race left several, the one with the lowest value. */
 function* usualClass(): Asking<PriorityClass | undefined> {
   const { objects } = yield* cachedList(classes)
   const usual = (objects as readonly PriorityClass[]).filter(({ globalDefault }) => globalDefault)

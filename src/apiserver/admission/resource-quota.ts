@@ -11,8 +11,8 @@ import { objectOf, toValue } from "../stored.ts"
 import { refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
 
 /**
- * Lets nothing into a namespace that would use more than its quotas allow, and counts at once what it lets in. What then fails after all
- * stays counted until the quota's controller looks again, as upstream.
+ * Rejects writes that would exceed a namespace's quotas, and charges admitted writes immediately. As upstream, a write
+ * that fails later stays charged until the quota controller recalculates usage.
  * https://kubernetes.io/docs/concepts/policy/resource-quotas/
  */
 export const resourceQuota: AdmissionPlugin = {
@@ -37,7 +37,10 @@ export const resourceQuota: AdmissionPlugin = {
   },
 }
 
-/** Asks all quotas before it counts in one, and again where somebody else was counted meanwhile: of all who try at a time one comes through, so this ends. */
+/**
+ * Checks all quotas before charging any, and retries after a conflict. One of the concurrent writers always succeeds,
+ * so the loop terminates.
+ */
 function* chargeAll(attributes: Attributes, counter: Counter, from: string): Asking<Status | undefined> {
   const charged = new Set<string>()
   for (;;) {

@@ -1,4 +1,4 @@
-// `--enable-admission-plugins`, `--disable-admission-plugins` and the flags of single plugins.
+// `--enable-admission-plugins`, `--disable-admission-plugins` and the flags of individual plugins.
 import { goQuote } from "../../api/go-text.ts"
 import { derived } from "../../base/memo.ts"
 import type { Flags } from "../../config/flags.ts"

@@ -14,12 +14,14 @@ const usualAccount = "default"
 const volumePrefix = "kube-api-access-"
 const mountPath = "/var/run/secrets/kubernetes.io/serviceaccount"
 const mirrorAnnotation = "kubernetes.io/config.mirror"
-/** An hour and a few seconds, by which the kubelet tells these tokens from those that somebody asked for. */
+/**
+ * An hour and seven seconds. The kubelet uses this value to distinguish injected tokens from explicitly requested ones.
+ */
 const tokenSeconds = 3_607
 
 /**
- * Every Pod runs under a ServiceAccount of its namespace, which must be there: it lends its pull secrets, and a token in a volume.
- * (An account's list of the only secrets that its Pods may use, deprecated since 1.32, is not enforced.)
+ * Assigns each Pod a ServiceAccount of its namespace, which must exist, and adds the account's pull secrets and a token
+ * volume. An account's list of mountable secrets, deprecated since 1.32, is not enforced.
  * https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/#serviceaccount-admission-controller
  */
 export const serviceAccount: AdmissionPlugin = {
@@ -48,7 +50,7 @@ export const serviceAccount: AdmissionPlugin = {
   },
 }
 
-/** How often the default account is looked for, as a new namespace's controller may only be making it. */
+/** Maximum lookups of the default account. In a new namespace, the controller may not have created it yet. */
 const looksMax = 10
 const pauseMin = millis(100)
 
@@ -65,7 +67,7 @@ function* findAccount(namespace: string, name: string): Asking<ServiceAccount | 
   }
 }
 
-/** Puts the token's volume into each container that has nothing at its place. */
+/** Mounts the token volume in each container that has no mount at the token path. */
 function* mountToken(spec: PodSpec): Asking<void> {
   const own = spec.volumes?.find(({ name }) => name.startsWith(volumePrefix))?.name
   const without = [...(spec.initContainers ?? []), ...(spec.containers ?? [])].filter(
@@ -95,7 +97,7 @@ const tokenVolume = (name: string): Volume => ({
   },
 })
 
-/** A mirror Pod only shows what a kubelet runs on its own; it may lean on nothing in the API. */
+/** A mirror Pod only represents a static Pod, so it may not reference other API objects. */
 function whyNoMirror(spec: PodSpec): string | undefined {
   if (spec.serviceAccountName) return "a mirror pod may not reference service accounts"
   if (secretsOf(spec).length > 0) return "a mirror pod may not reference secrets"

@@ -5,7 +5,10 @@ const finalizers: Readonly<Record<string, string>> = {
   PersistentVolumeClaim: "kubernetes.io/pvc-protection",
 }
 
-/** What holds storage is not gone while somebody uses it: a controller takes the finalizer away. Upstream: StorageObjectInUseProtection. */
+/**
+ * Adds a finalizer that keeps volumes and claims from being deleted while in use. A controller removes it. Upstream:
+ * StorageObjectInUseProtection.
+ */
 export const storageProtection: AdmissionPlugin = {
   name: "StorageObjectInUseProtection",
   handles: ({ operation, resource: { kind }, subresource }) =>

@@ -43,7 +43,7 @@ export const isUnavailable = (served: ServedArgs): boolean =>
     `${served.info.path}/`.startsWith(`/apis/${group}/${version}/`),
   )
 
-/** Adds the unavailable versions to the answer for `/apis`, in its legacy or its aggregated form. */
+/** Adds the unavailable versions to the response for `/apis`, in its legacy or aggregated form. */
 export function withUnavailable(served: ServedArgs, document: JsonObject): JsonObject {
   return unavailableVersions(served).reduce("items" in document ? markStale : listVersion, document)
 }

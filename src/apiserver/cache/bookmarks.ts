@@ -4,7 +4,7 @@ import type { Resource, Resources } from "../resources.ts"
 import type { ApiServerState } from "../state.ts"
 import { tell } from "./tell.ts"
 
-/** "You have seen everything up to here": an object of the kind with nothing but a resourceVersion. */
+/** A BOOKMARK event: an object of the kind with only a resourceVersion, up to which the client has seen all changes. */
 function bookmark({ kind }: Resource, revision: number, annotations?: Readonly<Record<string, string>>): WatchEvent {
   const metadata = { resourceVersion: String(revision), ...(annotations ? { annotations } : {}) }
   return {
@@ -13,20 +13,20 @@ function bookmark({ kind }: Resource, revision: number, annotations?: Readonly<R
   }
 }
 
-/** Closes the initial events of a watch that asked for them (KEP-3157). */
+/** Marks the end of the initial events of a watch that requested them (KEP-3157). */
 export const initialEventsEnd = (resource: Resource, revision: number): WatchEvent =>
   bookmark(resource, revision, { "k8s.io/initial-events-end": "true" })
 
 /**
- * Tells every watcher that wants it how far the server has come. Upstream each watcher has a minute of its own, looked at every 1 to
- * 1.25 s; one minute for all spares those looks.
+ * Sends a bookmark to every watcher that allows them. Upstream gives each watcher its own one-minute deadline and
+ * checks it every 1 to 1.25 s. One shared timer avoids that polling.
  */
 export function sendBookmarks(state: ApiServerState, context: Context, resources: Resources): void {
   const { watchers, feed } = state
   if (!feed.filled) return
   const shared = new Map<string, readonly WatchEvent[]>()
   for (const watcher of watchers.byId.values()) {
-    // A watch from the future has nothing to be told until that comes.
+    // A watch from a future revision gets no bookmark until the cache reaches it.
     if (!watcher.bookmarks || watcher.from > feed.revision) continue
     let items = shared.get(watcher.resource)
     if (!items) {

@@ -11,12 +11,12 @@ export interface CacheEvent {
   readonly at: Micros
   readonly revision: number
   readonly key: string
-  /** After the change; for a deletion the last version, at the deletion's revision. */
+  /** The object after the change. For a deletion, its last version with the deletion's revision. */
   readonly object: ApiObject
   readonly previous: ApiObject | undefined
 }
 
-/** What the server knows of one resource: its objects, and the recent changes for watches that come back. */
+/** The watch cache of one resource: its objects, and recent changes for watches that resume. */
 export interface ResourceCache {
   readonly objects: Table<string, ApiObject>
   readonly history: Table<number, readonly CacheEvent[]>
@@ -26,7 +26,7 @@ export interface ResourceCache {
 
 export const emptyCache = (floor: number): ResourceCache => ({ objects: new Table(), history: new Table(), floor })
 
-/** Applies one change of the store, and gives it as watchers see it; undefined where a deleted object was not known. */
+/** Applies one etcd change and returns its cache event, or undefined if a deleted object was not cached. */
 export function applyChange(cache: ResourceCache, change: Change, at: Micros): CacheEvent | undefined {
   const { key, modRevision: revision } = change.kv
   const previous = cache.objects.get(key)
@@ -55,10 +55,10 @@ function remove(
   return { type: "DELETED", at, revision, key, object: atRevision(previous, String(revision)), previous }
 }
 
-/** Forgets changes that are too old or too many; the floor rises to the last one forgotten, as upstream's does. */
+/** Drops changes beyond the age or size limit. As upstream, the floor rises to the last dropped revision. */
 export function trimHistory(cache: ResourceCache, now: Micros, config: ApiServerConfig): void {
   const { history } = cache
-  // One change comes in, so two may go out: the history shrinks when it has become quiet.
+  // Drop up to two changes per change added, so that the history shrinks when writes slow down.
   for (let gone = 0; gone < 2 && history.size > config.historyMin; gone++) {
     const [revision, events] = history.first() as [number, readonly CacheEvent[]]
     if (history.size <= config.historyMax && now - (events[0]?.at ?? 0) < config.historyMicros) return
@@ -71,7 +71,7 @@ export function trimHistory(cache: ResourceCache, now: Micros, config: ApiServer
 export const objectsFrom = (cache: ResourceCache | undefined, from: string): readonly ApiObject[] =>
   cache?.objects.values(from, prefixEnd(from)) ?? []
 
-/** The changes after a revision; undefined where some are forgotten. */
+/** The changes after a revision, or undefined if some have been dropped. */
 export function changesAfter(cache: ResourceCache, revision: number): readonly CacheEvent[] | undefined {
   return revision < cache.floor ? undefined : cache.history.values(revision + 1).flat()
 }

@@ -10,7 +10,7 @@ import type { CacheEvent } from "./cache.ts"
 import { tell } from "./tell.ts"
 import { watchersOf, type WatchPlan } from "./watchers.ts"
 
-/** What each watcher is to be told, in order, and what made each change. Watchers of one change share it. */
+/** The pending events of each watcher, in order, with the cause of each. Watchers of the same change share an entry. */
 export type Outbox = Map<number, Box>
 
 interface Box {
@@ -18,7 +18,10 @@ interface Box {
   readonly causes: readonly EventId[]
 }
 
-/** Puts a change into the boxes of those whom it concerns. Watchers who are told the same share the telling: it is hashed and cloned once. */
+/**
+ * Queues a change for the watchers that it matches. Watchers that get the same event share one object, so it is hashed
+ * and cloned once.
+ */
 export function collect(
   outbox: Outbox,
   { watchers }: ApiServerState,
@@ -39,7 +42,7 @@ export function collect(
   }
 }
 
-/** Sends the boxes: all changes of one instant in one message. */
+/** Sends each watcher all of its pending events in one message. */
 export function deliver(outbox: Outbox, state: ApiServerState, context: Context, resources: Resources): void {
   for (const [id, { events, causes }] of outbox) {
     const watcher = state.watchers.byId.get(id)
@@ -48,8 +51,8 @@ export function deliver(outbox: Outbox, state: ApiServerState, context: Context,
 }
 
 /**
- * The change as a watcher with selectors sees it: an object that begins to match is added, one that no longer matches is deleted, as it
- * was before. Undefined where it never matched.
+ * The event for a watcher with selectors. An object that starts to match is ADDED. One that stops matching is DELETED,
+ * with its previous content. Returns undefined if it matches neither before nor after.
  */
 export function eventFor(
   plan: WatchPlan,
@@ -64,7 +67,7 @@ export function eventFor(
   return wrap("DELETED", serve(resource, type === "DELETED" ? object : atRevision(previous, String(revision))))
 }
 
-/** Whether a watch or list is about this object of its resource. */
+/** Whether an object matches the selectors of a watch or list. */
 export function selects(
   { labels, fields }: Pick<WatchPlan, "labels" | "fields">,
   resource: Resource,
@@ -77,7 +80,7 @@ export function selects(
   )
 }
 
-/** An object as a watch begins with it. Watch after watch begins with the same objects; they share the telling. */
+/** The initial ADDED event for an object. Memoized, because many watches start with the same objects. */
 export const wrapListed = derived((object: ApiObject) => wrap("ADDED", object))
 
 const wrap = (type: WatchEventType, object: ApiObject): WatchEvent => Object.freeze({ type, object })

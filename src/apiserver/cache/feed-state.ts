@@ -1,18 +1,18 @@
 import type { Handle } from "../../net/rpc.ts"
 
-/** How the watch caches are fed from the store. */
+/** The state of the etcd watch that fills the watch caches. */
 export interface Feed {
-  /** "reading": all that is there; "watching": what changes; "waiting": to ask again. */
+  /** "reading": listing all keys; "watching": streaming changes; "waiting": pausing before a retry. */
   phase: "waiting" | "reading" | "watching"
   /** Whether the caches have been filled. */
   filled: boolean
-  /** The caches know every change up to here. */
+  /** The caches include every change up to this revision. */
   revision: number
   /** The revision at which they were filled. */
   floor: number
-  /** The stream of changes, to end it. */
+  /** The etcd watch stream, kept so that it can be cancelled. */
   stream: Handle | undefined
-  /** Counts the questions, so that an answer to an earlier one is not taken for the present one's. */
+  /** Counts requests to etcd, so that a response to an earlier request can be ignored. */
   turn: number
 }
 

@@ -17,8 +17,10 @@ import { applyChange, emptyCache, objectsFrom, trimHistory, type CacheEvent, typ
 import { collect, deliver, type Outbox } from "./dispatch.ts"
 import { removeWatcher } from "./watchers.ts"
 
-// A real server reads and watches each resource apart, and asks etcd for progress when it must know how far it is. One stream over all
-// keys tells the same in the same order, and each message says how far all caches have come.
+// A real server lists and watches each resource separately, and requests a progress notification when it needs the
+// current revision.
+// One stream over all keys delivers the same changes in the same order, and each message advances the revision of all
+// caches.
 
 const allKeys = Object.freeze({ key: "\0", rangeEnd: everyKeyAfter })
 
@@ -30,7 +32,7 @@ const tagOf = ({ feed }: ApiServerState): FeedTag => Object.freeze({ type: "feed
 
 const feedTimer = "feed"
 
-/** Reads or watches the store, whichever comes next. */
+/** Lists all keys in etcd if the caches are not filled, and otherwise starts the watch. */
 export function feedNext(state: ApiServerState, context: Context): void {
   const { feed, net, etcd } = state
   feed.turn++
@@ -50,7 +52,7 @@ export function feedNext(state: ApiServerState, context: Context): void {
   )
 }
 
-/** What the store says to the feed. True where the caches have come further. */
+/** Handles a response or watch message from etcd. Returns true if the caches advanced. */
 export function onFeed(state: ApiServerState, context: Context, resources: Resources, delivery: Reply): boolean {
   const { feed } = state
   if ((delivery.tag as FeedTag).turn !== feed.turn) return false
@@ -60,7 +62,7 @@ export function onFeed(state: ApiServerState, context: Context, resources: Resou
   const head = answerOf<"watch">(delivery)
   if (!isError(head)) return false
   if (head.error === compactedError) {
-    // What was missed cannot be told any more: everything is read again, and so must whoever watches.
+    // The missed changes were compacted, so relist, and end all watches so that their clients relist too.
     feed.filled = false
     endWatches(state, context)
     feedNext(state, context)
@@ -102,7 +104,7 @@ function fill(state: ApiServerState, kv: KeyValue): void {
   if (prefix === podsPrefix) indexPod(state.podsByNode, kv.key, objectOf(kv))
 }
 
-/** The cache of a resource; where nothing of it has been seen an empty one, which knows all since the caches were filled. */
+/** The cache of a resource. If none exists yet, creates an empty one whose history starts at the initial list. */
 function cacheOf({ caches, feed }: ApiServerState, prefix: string): ResourceCache {
   return (caches[prefix] ??= emptyCache(feed.floor))
 }
@@ -144,11 +146,11 @@ function noteDefinitions(state: ApiServerState): void {
   state.definitions = Object.freeze(objectsFrom(state.caches[definitionsPrefix], definitionsPrefix))
 }
 
-/** What decides which kinds a definition makes. */
+/** The fields of a CRD that determine which kinds it serves. */
 const makingOf = (definition: Definition): Json =>
   [definition.spec, definition.status?.acceptedNames ?? null, isTrue(definition, "Established")] as unknown as Json
 
-/** Who watches the objects of a definition that says something else now must begin anew. */
+/** Ends the watches on a CRD's objects when the served kinds change, so that clients reconnect. */
 function onDefinition(state: ApiServerState, context: Context, { type, object, previous }: CacheEvent): void {
   noteDefinitions(state)
   const { spec } = object as Definition
@@ -157,7 +159,7 @@ function onDefinition(state: ApiServerState, context: Context, { type, object, p
   endWatches(state, context, customPrefix(spec.group, spec.names.plural))
 }
 
-/** Of one resource, or all of them. */
+/** Ends the watches of one resource, or all watches. */
 function endWatches({ watchers, net }: ApiServerState, context: Context, prefix?: string): void {
   for (const watcher of watchers.byId.values()) {
     if (prefix !== undefined && watcher.prefix !== prefix) continue

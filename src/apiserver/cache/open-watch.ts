@@ -12,13 +12,13 @@ import { eventFor } from "./dispatch.ts"
 import { tell } from "./tell.ts"
 import { addWatcher, removeWatcher, streamKey, type Watcher, type WatchPlan } from "./watchers.ts"
 
-/** The end of a watch's time. */
+/** Timer for a watch's timeout. */
 export interface WatchTimer {
   readonly type: "apiserver/watch"
   readonly watch: number
 }
 
-/** Opens a request's stream: head, what there is to tell at once, and from then on what happens. */
+/** Starts a watch stream: sends the response head, the initial and missed events, and then live events. */
 export function openWatch(
   state: ApiServerState,
   context: Context,
@@ -32,7 +32,7 @@ export function openWatch(
   const { net } = state
   respond(context, net, stream, streamHead, "more")
   const [first] = initial
-  // Its definition may have gone while it waited.
+  // The CRD may have been deleted while the request waited.
   if (!resources.has(plan.resource)) return refuse(state, context, stream, noSuchResource())
   const missed = first?.type === "ERROR" ? (first.object as unknown as Status) : missedBy(state, resources, plan)
   if ("status" in missed) return refuse(state, context, stream, missed)
@@ -62,13 +62,13 @@ function missedBy(
   return found
 }
 
-/** Once a watch has been admitted, what goes wrong is an event of it. */
+/** After a watch has been accepted, failures are sent as ERROR events. */
 function refuse({ net }: ApiServerState, context: Context, stream: Handle, status: Status): void {
   push(context, net, stream, deepFreeze([{ type: "ERROR", object: status }]))
   end(context, net, stream)
 }
 
-/** A watch's time is up: the client opens another one where this one ended. */
+/** Ends a watch at its timeout. The client resumes with a new one. */
 export function onWatchTimer(state: ApiServerState, context: Context, id: number): void {
   const watcher = state.watchers.byId.get(id)
   if (!watcher) return
@@ -76,7 +76,7 @@ export function onWatchTimer(state: ApiServerState, context: Context, id: number
   end(context, state.net, watcher.stream)
 }
 
-/** The client of a stream is gone. */
+/** Removes the watcher of a client that disconnected. */
 export function closeWatch({ watchers }: ApiServerState, context: Context, stream: Handle): void {
   const id = watchers.byStream.get(streamKey(stream))
   const watcher: Watcher | undefined = id === undefined ? undefined : watchers.byId.get(id)

@@ -7,7 +7,10 @@ import type { Resources } from "../resources.ts"
 import type { ApiServerState } from "../state.ts"
 import type { Watcher } from "./watchers.ts"
 
-/** Tells a watcher of events, in the form that it wants. Components want objects: those are told as they are, and shared. */
+/**
+ * Sends events to a watcher in its requested output format. Plain objects, which components request, are shared without
+ * copying.
+ */
 export function tell(
   { watchers, net }: ApiServerState,
   context: Context,

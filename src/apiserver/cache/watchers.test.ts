@@ -15,7 +15,7 @@ test.each([
   ["a heartbeat", "MODIFIED", node("10.244.1.0/24", 1), node("10.244.1.0/24", 2), false],
   ["a new Pod CIDR", "MODIFIED", node(undefined, 1), node("10.244.1.0/24", 1), true],
   ["a deletion", "DELETED", node("10.244.1.0/24", 1), node("10.244.1.0/24", 1), true],
-])("%s (%s) reaches a watcher of some fields only if it matters", (_, type, previous, object, matters) => {
+])("%s (%s) reaches a field-filtered watcher only if it affects those fields", (_, type, previous, object, matters) => {
   const watchers = noWatchers()
   const [all, some] = ["", "spec.podCIDR,status.addresses"].map((reads, stream) => {
     const plan = { resource: nodes.id, namespace: "", labels: [], fields: [], reads } as unknown as WatchPlan

@@ -8,7 +8,7 @@ import type { Handle } from "../../net/rpc.ts"
 import type { Form } from "../forms.ts"
 import { serve, type Resource } from "../resources.ts"
 
-/** What a watch asks for. */
+/** The parameters of a watch. */
 export interface WatchPlan {
   /** {@link Resource.id} */
   readonly resource: string
@@ -17,10 +17,10 @@ export interface WatchPlan {
   readonly labels: LabelSelector
   readonly fields: FieldSelector
   readonly bookmarks: boolean
-  /** Changes up to this revision are known to the client, or among the initial events. */
+  /** The client already has the changes up to this revision, or gets them as initial events. */
   readonly from: number
   readonly timeoutMicros: number
-  /** What the client wants to have instead of objects. */
+  /** The output format that the client requested instead of plain objects. */
   readonly form: Form | null
   /** The fields that the client reads, separated by commas; empty if it reads all. */
   readonly reads: string
@@ -29,13 +29,13 @@ export interface WatchPlan {
 export interface Watcher extends WatchPlan {
   readonly id: number
   readonly stream: Handle
-  /** Under which name it is found: see {@link scopeOf}. */
+  /** The watcher's index key. See {@link scopeOf}. */
   readonly scope: string
-  /** Whether it has been told what the columns are, where it wants tables. */
+  /** Whether the column definitions have been sent, for Table output. */
   readonly headed: boolean
 }
 
-/** Those who watch. An event looks only at watchers whose scope it falls into. */
+/** The open watchers, indexed by scope so that an event visits only those it may match. */
 export interface Watchers {
   next: number
   readonly byId: Table<number, Watcher>
@@ -47,14 +47,20 @@ export const noWatchers = (): Watchers => ({ next: 1, byId: new Table(), byScope
 
 export const streamKey = ({ connection, stream }: Handle): string => `${connection}/${stream}`
 
-/** Fields by which watchers are found, as upstream's indexed trigger functions: kubelets watch the Pods of their own node. */
+/**
+ * Fields that watchers are indexed by, like upstream's trigger functions. For example, kubelets watch the Pods of their
+ * own node.
+ */
 const indexedFields: Readonly<Record<string, string>> = {
   "/v1/pods": "spec.nodeName",
   "/v1/secrets": "metadata.name",
   "/v1/configmaps": "metadata.name",
 }
 
-/** The narrowest of: one object, one value of an indexed field, a namespace, some fields of all objects, everything. {@link hasNarrowScopes} relies on the signs. */
+/**
+ * The narrowest scope that applies: one object, one value of an indexed field, a namespace, some fields of all objects,
+ * or everything. {@link hasNarrowScopes} relies on the separator characters.
+ */
 function scopeOf({ resource, namespace, fields, labels, reads }: WatchPlan): string {
   const name = exactField(fields, "metadata.name")
   if (name !== undefined) return `${resource}=${namespace}/${name}`
@@ -82,7 +88,7 @@ export function removeWatcher(watchers: Watchers, watcher: Watcher): void {
   else watchers.byScope.delete(scope)
 }
 
-/** The watchers that a change of an object may concern. */
+/** The watchers that may match a change. */
 export function watchersOf(
   watchers: Watchers,
   resource: Resource,
@@ -119,7 +125,7 @@ const differsIn = (fields: string, a: unknown, b: unknown): boolean =>
     return !equalJson(valueAt(a as JsonObject, path), valueAt(b as JsonObject | undefined, path))
   })
 
-/** Whether anybody watches less than all of a resource: the signs with which such scopes go on come before "A". */
+/** Whether any watcher covers only part of a resource. The separators of such scopes sort before "A". */
 function hasNarrowScopes({ byScope }: Watchers, id: string): boolean {
   return (byScope.atOrBelow(`${id}A`)?.[0] ?? id) > id
 }

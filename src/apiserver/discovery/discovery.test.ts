@@ -35,7 +35,7 @@ const kindText = ({ responseKind: { group, version, kind } }: Served): string =>
 const marked = (mark: string, names: readonly string[] = []): string =>
   names.length > 0 ? ` ${mark}${names.join(",")}` : ""
 
-/** An aggregated answer, a resource a line. */
+/** Formats an aggregated discovery response with one line per resource. */
 const lines = ({ items }: GroupList): string[] =>
   items.flatMap(({ metadata: { name }, versions }) =>
     versions.flatMap(({ version, resources }) =>
@@ -50,7 +50,7 @@ const lines = ({ items }: GroupList): string[] =>
     ),
   )
 
-test("says of every resource what a real server says, in its order", () => {
+test("aggregated discovery matches a real server's, in the same order", () => {
   const world = new ApiWorld()
   const own = ["/api", "/apis"].flatMap((path) =>
     lines(
@@ -65,7 +65,7 @@ test("says of every resource what a real server says, in its order", () => {
   expect(real.filter((line) => !own.includes(line))).toEqual([])
 })
 
-test("says the same a group at a time to clients that know no better", () => {
+test("legacy discovery serves the same data one group at a time", () => {
   const world = new ApiWorld()
   expect(world.ask("GET", "/api").body).toEqual({
     kind: "APIVersions",
@@ -109,7 +109,7 @@ test("says the same a group at a time to clients that know no better", () => {
   })
 })
 
-test("every path that the root names is answered, and others are not", () => {
+test("serves every path listed at the root, and returns 404 for others", () => {
   const world = new ApiWorld()
   const { paths } = world.ask("GET", "/").body as unknown as { paths: string[] }
   expect(paths).toContain("/apis/apps/v1")

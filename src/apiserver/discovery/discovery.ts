@@ -6,8 +6,8 @@ import { derived } from "../../base/memo.ts"
 import { groupsOf, resourcesIn, type Below, type Group } from "./groups.ts"
 
 /**
- * What a server says of itself to clients that do not know it: every answer by its path, made once for a registry. "aggregated" is the same
- * in one answer for all of `/api` or `/apis` (KEP-3352). https://kubernetes.io/docs/concepts/overview/kubernetes-api/#discovery-api
+ * The discovery documents by path, computed once per registry. `aggregated` has the same data in a single document for
+ * `/api` and one for `/apis` (KEP-3352). https://kubernetes.io/docs/concepts/overview/kubernetes-api/#discovery-api
  */
 export interface Discovery {
   readonly legacy: ReadonlyMap<string, Json>
@@ -16,7 +16,7 @@ export interface Discovery {
 
 export const discoveryOf = derived(discover)
 
-/** What `/api` says: the versions of the core group, and where the server is. */
+/** The response for `/api`: the versions of the core group and the server's address. */
 export const apiVersions = (registry: Registry, address: string): Json => ({
   kind: "APIVersions",
   versions: groupsOf(registry).flatMap(({ name, versions }) => (name === "" ? versions : [])),
@@ -63,7 +63,7 @@ function groupFacts({ name, versions }: Group): { readonly [key: string]: Json }
   return { name, versions: all, preferredVersion: all[0] as { groupVersion: string; version: string } }
 }
 
-/** An APIResourceList. Upstream's of the core group says no apiVersion of its own. */
+/** An APIResourceList. As upstream, the list for the core group has no apiVersion. */
 function resourceList(registry: Registry, group: string, version: string): Json {
   const resources = resourcesIn(registry, group, version).flatMap(({ kind, below }): Json[] => [
     {
@@ -95,7 +95,7 @@ function resourceList(registry: Registry, group: string, version: string): Json 
 const listed = (name: string, values: readonly string[]): { readonly [key: string]: Json } =>
   values.length > 0 ? { [name]: values } : {}
 
-/** Group and version of what is below an object, where they are not the object's. */
+/** The group and version of a subresource, if its group differs from the parent's. */
 const foreign = ({ kind }: Below, group: string): { readonly [key: string]: Json } =>
   kind && kind.group !== group ? { group: kind.group, version: kind.version } : {}
 
@@ -130,5 +130,5 @@ const aggregatedResources = (registry: Registry, group: string, version: string)
       : {}),
   }))
 
-/** Empty group and version mean those of the path. */
+/** An empty group and version mean those in the path. */
 const responseKind = (kind: string, elsewhere: object = {}): Json => ({ group: "", version: "", ...elsewhere, kind })

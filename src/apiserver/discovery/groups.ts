@@ -9,7 +9,7 @@ export interface Group {
   readonly versions: readonly string[]
 }
 
-/** The order in which an aggregating server names its own groups (kube-aggregator's apiVersionPriorities); others follow by name. */
+/** The order of built-in groups (kube-aggregator's apiVersionPriorities). Other groups follow, sorted by name. */
 const order = [
   "",
   "apiregistration.k8s.io",
@@ -35,7 +35,7 @@ const order = [
 ]
 const placeOf = (name: string): number => (order.includes(name) ? order.indexOf(name) : order.length)
 
-/** The groups that the registry's kinds are in. */
+/** The API groups of a registry's kinds. */
 export function groupsOf({ kinds }: Registry): readonly Group[] {
   const versions = new Map<string, Set<string>>()
   for (const { group, version } of kinds) versions.set(group, (versions.get(group) ?? new Set()).add(version))
@@ -43,15 +43,15 @@ export function groupsOf({ kinds }: Registry): readonly Group[] {
   return groups.sort((a, b) => placeOf(a.name) - placeOf(b.name) || (a.name < b.name ? -1 : 1))
 }
 
-/** What is below the objects of a kind. */
+/** A subresource as discovery lists it. */
 export interface Below {
   readonly name: string
-  /** The kind of what is there; undefined where it is the object's own. */
+  /** The subresource's kind, or undefined if it is the parent's. */
   readonly kind: GroupVersionKind | undefined
   readonly verbs: readonly string[]
 }
 
-/** The kinds of one version of a group by resource, each with what is served below its objects by name. */
+/** The kinds of one group version, each with its subresources, sorted by name. */
 export const resourcesIn = (
   registry: Registry,
   group: string,

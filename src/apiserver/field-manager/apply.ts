@@ -28,7 +28,7 @@ const annotationBytesMax = 256 * 1024
 const kubectlManager = "kubectl"
 const metadataItself = setOfPaths(["metadata"])
 
-/** The draft that a server-side apply makes of `current`, with its `managedFields`. */
+/** The result of a server-side apply to `current`, as a draft with its `managedFields`. */
 export function appliedDraft(exchange: Exchange, current: ApiObject | undefined, now: Instant): ApiObject | Status {
   const scope = scopeOfRequest(exchange)
   const type = scope.typeIn(scope.apiVersion) as MergeType
@@ -109,7 +109,7 @@ function entriesBefore(exchange: Exchange, current: ApiObject | undefined, now: 
   return changed ? [entryFor(writer, changed, formatTime(now))] : []
 }
 
-/** Fields that still have the value from the last client-side apply are kubectl's own, whoever is listed for them. */
+/** Fields that still have the value from the last client-side apply count as kubectl's, whichever manager is listed. */
 function beyondLastApplied(
   conflicts: readonly Conflict<Entry>[],
   current: ApiObject,

@@ -31,7 +31,7 @@ const unowned: Paths = [
 
 const metadata: Paths = [["metadata"]]
 
-/** What a write to `/status` discards besides `spec`, by kind. Upstream: each strategy's GetResetFields. */
+/** The fields besides `spec` that a write to `/status` discards, by kind. Upstream: each strategy's GetResetFields. */
 const keptByStatusWrites: Readonly<Record<string, Paths>> = {
   CertificateSigningRequest: [["status", "conditions"]],
   CustomResourceDefinition: metadata,
@@ -83,7 +83,7 @@ const knownScopes = derived((registry: Registry) =>
   derived((kind: Kind) => memoised((subresource) => newScope(registry, kind, subresource))),
 )
 
-/** What a request to a kind's subresource ("" for the object itself) can own. */
+/** The fields that a request to a kind's subresource ("" for the object itself) can own. */
 export const scopeOf = (registry: Registry, kind: Kind, subresource: string): Scope =>
   knownScopes(registry)(kind)(subresource)
 

@@ -3,6 +3,6 @@ import { extend } from "./serve.ts"
 
 export const metricsGroup = "metrics.k8s.io"
 
-/** The server with the kinds of metrics.k8s.io, for a request that may be about them, where it serves them. */
+/** Adds the metrics.k8s.io kinds to the server if they are enabled and the request may need them. */
 export const withMetrics = (server: Server, { config, info: { path } }: ServedArgs): Server =>
   config.metrics && (path === "/apis" || path.startsWith(`/apis/${metricsGroup}`)) ? extend(server) : server

@@ -16,18 +16,19 @@ import { addressOf } from "../nodes/kubelet.ts"
 import { collectionKey, resourcesOf, type Resource, type Resources } from "../resources.ts"
 import { listOptions } from "../verbs/list-options.ts"
 
-// metrics.k8s.io, as metrics-server serves it: https://github.com/kubernetes-sigs/metrics-server. That one asks every kubelet every 15 s, whether or
-// not somebody wants to know. Here the API server asks them when somebody does, and they tell what they would have said last.
+// metrics.k8s.io, as metrics-server serves it: https://github.com/kubernetes-sigs/metrics-server. metrics-server
+// scrapes every kubelet every 15 s.
+// Here the API server queries the kubelets on demand, and they return the values that the last scrape would have seen.
 
-/** The age below which a container is not judged. */
+/** Containers younger than this have no metrics. */
 const ageMin = seconds(10)
 const windowMax = seconds(15)
 
-/** The server with these kinds. */
+/** Adds the metrics kinds to a server. */
 export const extend = (server: Server): Server => ({ ...server, resources: extended(server.resources) })
 const extended = derived(({ registry }: Resources) => resourcesOf(registry.with([nodeMetrics, podMetrics])))
 
-/** GET of one object or of all. */
+/** Serves a get or list of metrics. */
 export function* serveMetrics(exchange: Exchange): Asking<Answer | Status> {
   const { resource, server, info } = exchange
   const isPods = resource.kind.kind === podMetrics.kind
@@ -58,7 +59,7 @@ interface Amounts {
   readonly memory?: { readonly workingSetBytes: number }
 }
 
-/** What a kubelet says of its node; see kubelet/server/summary.ts. */
+/** A kubelet's stats summary. See kubelet/server/summary.ts. */
 interface Summary {
   readonly node: Amounts
   readonly pods: readonly {
@@ -67,7 +68,7 @@ interface Summary {
   }[]
 }
 
-/** Asks the kubelets of these nodes. Of a node that is not ready nothing is to be heard. */
+/** Fetches the summaries of these nodes, skipping nodes that are not Ready. */
 function* summariesOf(nodes: readonly Node[]): Asking<ReadonlyMap<string, Summary>> {
   const asked = nodes.flatMap((node) => {
     const kubelet = addressOf(node)
@@ -108,7 +109,7 @@ function* nodesMeasured({ resource }: Exchange, nodes: readonly Node[]): Asking<
   })
 }
 
-/** Only the nodes of these Pods are asked. */
+/** Queries only the nodes that run these Pods. */
 function* podsMeasured({ resource, server }: Exchange, pods: readonly Pod[]): Asking<readonly PodMetrics[]> {
   const hosts = new Set(pods.map(({ spec }) => spec.nodeName))
   const { objects } = yield* cachedList(collectionKey(server.resources.byId("/v1/nodes"), ""))
@@ -123,7 +124,7 @@ function* podsMeasured({ resource, server }: Exchange, pods: readonly Pod[]): As
     const containers = found?.containers ?? []
     const window = Math.min(...containers.map(windowOf)) as Micros
     const at = containers[0]?.cpu?.time
-    // Of a Pod with a container that is too young nothing is said at all.
+    // A Pod has no metrics if any of its containers is too young.
     if (at === undefined || window < ageMin) return []
     return [
       {
@@ -136,7 +137,7 @@ function* podsMeasured({ resource, server }: Exchange, pods: readonly Pod[]): As
   })
 }
 
-/** Over which time a container was watched. */
+/** The measurement window of a container. */
 function windowOf({ cpu, startTime }: Summary["pods"][number]["containers"][number]): Micros {
   const age = cpu ? (parseInstant(cpu.time) as Instant) - (parseInstant(startTime) as Instant) : 0
   return Math.min(windowMax, age) as Micros

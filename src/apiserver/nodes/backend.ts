@@ -25,7 +25,7 @@ export function toBackend(
   return "later"
 }
 
-/** Takes a message about such a request; false if it is about something else. */
+/** Handles a message about such a request. Returns false for other messages. */
 export function onBackend(
   driver: FlowDriver<Ask, ApiServerState>,
   state: ApiServerState,

@@ -9,10 +9,13 @@ import type { Exchange } from "../exchange.ts"
 import { readStored } from "../lookup.ts"
 import { objectKey } from "../resources.ts"
 
-/** What a kubelet said, or why it can't be asked. */
+/** A kubelet's response, or a network error. */
 export type KubeletOutcome = HttpResponse | { readonly error: NetError }
 
-/** Where the kubelet of that node serves: kubeadm's `--kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname`. Upstream: NodeConnectionInfoGetter. */
+/**
+ * The address of a node's kubelet, following kubeadm's
+ * `--kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname`. Upstream: NodeConnectionInfoGetter.
+ */
 export function* kubeletOf({ server }: Exchange, name: string): Asking<KubeletAddress | Status> {
   const nodes = server.resources.byId("/v1/nodes")
   const node = yield* readStored(objectKey(nodes, "", name))
@@ -32,7 +35,7 @@ export function addressOf({ status }: Node): KubeletAddress | Status {
     : failure(500, undefined, `no preferred addresses found; known addresses: [${known}]`)
 }
 
-/** Sends a request on to a kubelet, over a connection of its own. */
+/** Forwards a request to a kubelet over a new connection. */
 export function* askKubelet(
   { address, port }: KubeletAddress,
   method: HttpRequest["method"],
@@ -52,10 +55,10 @@ export function* askKubelet(
   return failure(500, undefined, `${verb} "https://${address}:${port}${path}": ${outcome.error.message}`)
 }
 
-/** What gives metrics-server up a kubelet that does not answer. */
+/** metrics-server's timeout for scraping a kubelet. */
 const silenceMax = seconds(10)
 
-/** One of several kubelets that are asked at once. */
+/** The child flow that queries one of several kubelets in parallel. */
 export const askOne = ({
   kubelet,
   path,
@@ -64,7 +67,7 @@ export const askOne = ({
   readonly path: string
 }): Asking<HttpResponse | Status> => askKubelet(kubelet, "GET", path, silenceMax)
 
-/** A kubelet's refusal as the API server tells it. Upstream: GenericHttpResponseChecker. */
+/** Converts a kubelet's error response to the API server's Status. Upstream: GenericHttpResponseChecker. */
 export function refusalOf({ status, body }: HttpResponse, { info }: Exchange): Status {
   const text = typeof body === "string" ? body : ""
   if (status === 500) return internal(text)

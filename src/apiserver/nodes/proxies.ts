@@ -1,11 +1,11 @@
 import { Table } from "../../base/table.ts"
 import type { Handle } from "../../net/rpc.ts"
 
-/** Requests that are sent on to kubelets. */
+/** Requests that are being forwarded to kubelets. */
 export interface Proxies {
-  /** By the flow that asked. */
+  /** Keyed by the requesting flow. */
   readonly open: Table<number, Proxy>
-  /** The same flow by its client's stream. */
+  /** The flow for each client stream. */
   readonly byStream: Table<string, number>
 }
 
@@ -13,7 +13,7 @@ export interface Proxies {
 export interface Proxy {
   readonly client: Handle
   readonly kubelet: Handle
-  /** Whether what comes from one goes on to the other. */
+  /** Whether data is being relayed between the client and the kubelet. */
   readonly joined: boolean
 }
 

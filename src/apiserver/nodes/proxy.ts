@@ -16,16 +16,16 @@ export interface ProxyTag {
   readonly flow: number
 }
 
-/** The client certificate that kubeadm makes for this. */
+/** The identity in the kubelet client certificate that kubeadm creates. */
 const user: User = deepFreeze({
   name: "kube-apiserver-kubelet-client",
   groups: ["kubeadm:cluster-admins", "system:authenticated"],
 })
 
-/** Nothing but the connection's own end ends a request that says nothing else. */
+/** The default timeout, long enough that in practice only a closed connection ends the request. */
 const patienceMax = seconds(30 * 24 * 3_600)
 
-/** Begins to ask a kubelet for a flow. A real server keeps connections for the next request; here each has its own. */
+/** Sends a flow's request to a kubelet. A real server reuses connections, but here each request has its own. */
 export function toKubelet(
   { net, origins, parentOf, proxies }: ApiServerState,
   context: Context,
@@ -42,7 +42,7 @@ export function toKubelet(
   return "later"
 }
 
-/** The kubelet goes on to say something: from now on its words go to the client of the flow, and the client's to it. */
+/** Sends the response head to the client, and relays data between the client and the kubelet from then on. */
 export function join({ net, proxies }: ApiServerState, context: Context, flow: number, head: HttpResponse): void {
   const proxy = proxies.open.get(flow)
   if (!proxy) return
@@ -50,7 +50,10 @@ export function join({ net, proxies }: ApiServerState, context: Context, flow: n
   respond(context, net, proxy.client, head, "more")
 }
 
-/** Something came from a kubelet. A log or a command that breaks off just ends, as real servers copy what they get. */
+/**
+ * Handles a reply from a kubelet. An interrupted log or command stream simply ends, because real servers only copy
+ * bytes.
+ */
 export function onKubelet(
   driver: FlowDriver<Ask, ApiServerState>,
   state: ApiServerState,
@@ -71,7 +74,7 @@ export function onKubelet(
   }
 }
 
-/** The client has something more to say to a kubelet. */
+/** Relays data from the client to the kubelet. */
 export function onUpload(
   { net, proxies }: ApiServerState,
   context: Context,
@@ -82,7 +85,7 @@ export function onUpload(
   if (proxy) upload(context, net, proxy.kubelet, items)
 }
 
-/** The client is gone, and with it the reason to ask. */
+/** Cancels the kubelet request of a client that disconnected. */
 export function dropProxy(state: ApiServerState, context: Context, client: Handle): void {
   const flow = state.proxies.byStream.get(streamKey(client)) ?? 0
   const proxy = state.proxies.open.get(flow)

@@ -17,18 +17,21 @@ import { assignPorts, needsPorts, type PortDesk } from "./ports.ts"
 import { addressesIn, blocksOf, chooseFree, isServiceAddress, serviceAddress } from "./ranges.ts"
 import { formatCidr, type Cidr } from "../../base/cidr.ts"
 
-// What the server hands out to Services: an address each, kept by an IPAddress object, and ports on the nodes. It is taken before the
-// Service is written and given back if that fails, as in a real server. A request whose client goes away in between leaves what it had
-// taken, which upkeep/repair-addresses.ts and repair-ports.ts look for.
+// Allocates cluster IPs, each recorded by an IPAddress object, and node ports for Services. As in a real server, they
+// are allocated before the Service is written and released if the write fails.
+// If the client disconnects in between, they leak until upkeep/repair-addresses.ts and repair-ports.ts find them.
 
-/** Hands a Service what it needs and lacks, in place: on create, update and patch alike. Gives why it cannot be. */
+/**
+ * Fills in a Service's missing cluster IP and node ports in place, on create, update and patch. Returns a Status on
+ * failure.
+ */
 export function* allocate(
   exchange: Exchange,
   draft: ApiObject,
   current: ApiObject | undefined,
 ): Asking<Status | undefined> {
   if (draft.kind !== "Service" || draft.apiVersion !== "v1" || exchange.info.subresource !== "") return undefined
-  // An earlier try of this request may have taken something.
+  // Release anything that an earlier attempt of this request allocated.
   yield* settleClaims(exchange, true)
   const spec = ((draft as Service).spec ??= {})
   const old = (current as Service | undefined)?.spec
@@ -37,7 +40,7 @@ export function* allocate(
   return (yield* takeAddress(exchange, draft as Service, spec, old)) ?? (yield* takePorts(exchange, draft, spec, old))
 }
 
-/** The request is done: what it took goes back where it failed, and what it left free goes back where not. */
+/** Ends a request's allocations: releases what it allocated if it failed, and what it freed if it succeeded. */
 export function* settleClaims({ claims, dryRun }: Pick<Exchange, "claims" | "dryRun">, failed: boolean): Asking<void> {
   const freed = dryRun ? ([[], []] as const) : ([claims.freedAddresses, claims.freedPorts] as const)
   const [ips, ports] = failed ? [claims.addresses, claims.ports] : freed
@@ -92,14 +95,14 @@ function* takeAddress(
   }
 }
 
-/** Addresses come from the ServiceCIDR objects. A server that reads no flags knows the default range only. */
+/** Addresses come from the ServiceCIDR objects. A server that reads no flags uses only the default range. */
 function* serviceBlocks({ config }: Exchange): Asking<readonly Cidr[]> {
   const { objects } = config.certificate === "" ? { objects: [] } : yield* cachedList(`${registryRoot}servicecidrs/`)
   const ranges = objects.flatMap((object) => (object as { spec?: { cidrs?: string[] } }).spec?.cidrs ?? [])
   return blocksOf(ranges.length > 0 ? ranges : [config.serviceCidr])
 }
 
-/** A dry run shows the first address of a block in place of one that would be drawn. */
+/** Picks a free address. A dry run returns the first address of a block instead of a random one. */
 function* chooseAddress(
   blocks: readonly Cidr[],
   taken: ReadonlySet<string>,
@@ -116,7 +119,7 @@ function* chooseAddress(
   return undefined
 }
 
-/** Makes the object that keeps an address; false where it is there already. */
+/** Creates the IPAddress object that reserves an address. Returns false if it already exists. */
 function* createAddress(name: string, { metadata }: Service): Asking<boolean | Status> {
   const keeper = keeperOf(name, metadata)
   const value: IPAddress = {
@@ -133,10 +136,10 @@ function* createAddress(name: string, { metadata }: Service): Asking<boolean | S
   return isFailure(answer) ? answer : answer.succeeded
 }
 
-/** The label of those that the server itself made for Services. */
+/** The label of IPAddress objects that the server created for Services. */
 export const allocatorLabel = { "ipaddress.kubernetes.io/managed-by": "ipallocator.k8s.io" } as const
 
-/** The object that keeps an address for a Service. */
+/** The IPAddress object that reserves an address for a Service. */
 export const keeperOf = (ip: string, { namespace = "", name }: ApiObject["metadata"]): IPAddress => ({
   apiVersion: "networking.k8s.io/v1",
   kind: "IPAddress",
@@ -154,7 +157,7 @@ function* takePorts(
   const asked = draftOf(spec)
   if (needsPorts(spec, old, had)) {
     const refused = yield* changePorts(function* (taken): Asking<PortChange> {
-      // A try that was overtaken chooses again.
+      // After a conflict, start again from the requested spec.
       Object.assign(spec, draftOf(asked))
       const desk: PortDesk = { taken: new Set(taken), claimed: new Set(), dryRun, range: config.nodePorts }
       const errors = yield* assignPorts(spec, old, had, desk)
@@ -168,7 +171,9 @@ function* takePorts(
   return undefined
 }
 
-/** Where the ports in use are kept. (Upstream keeps them as bits under /registry/ranges; nobody can watch either.) */
+/**
+ * The etcd key of the allocated node ports. Upstream stores a bitmap under /registry/ranges. Neither can be watched.
+ */
 export const portsKey = "ranges/servicenodeports"
 
 interface PortChange {
@@ -176,7 +181,10 @@ interface PortChange {
   readonly refused: Status | undefined
 }
 
-/** Changes which ports are in use, on condition that nobody else does meanwhile. Whoever is overtaken tries again: somebody has come further then. */
+/**
+ * Updates the allocated ports with compare-and-swap, and retries on conflict. A conflict means that another writer made
+ * progress.
+ */
 function* changePorts(change: (taken: readonly number[]) => MayAsk<PortChange>): Asking<Status | undefined> {
   for (;;) {
     const read = yield* askStore({ type: "range", key: portsKey })

@@ -1,7 +1,10 @@
 import type { ApiObject } from "../../api/meta.ts"
 import type { Service, ServiceSpec } from "../../api/kinds/core/service/service.ts"
 
-/** What a request has taken for a Service, to be given back should it fail, and what it leaves free should it succeed. */
+/**
+ * The addresses and ports that a request allocated (released if it fails) and those that it freed (released if it
+ * succeeds).
+ */
 export interface Claims {
   addresses: readonly string[]
   ports: readonly number[]
@@ -11,7 +14,7 @@ export interface Claims {
 
 export const noClaims = (): Claims => ({ addresses: [], ports: [], freedAddresses: [], freedPorts: [] })
 
-/** A Service is gone: what it had is free. */
+/** Marks a deleted Service's addresses and ports as freed. */
 export function noteRemoved(claims: Claims, object: ApiObject): void {
   if (object.kind !== "Service" || object.apiVersion !== "v1") return
   const { spec = {} } = object as Service

@@ -3,13 +3,13 @@ import type { ServiceSpec } from "../../api/kinds/core/service/service.ts"
 import type { Flow } from "../../sim/flows.ts"
 import { chooseFree, nodePorts, portOffset } from "./ranges.ts"
 
-/** Ports in use, and how one is chosen among the others. */
+/** The state of one node port allocation. */
 export interface PortDesk {
   readonly taken: ReadonlySet<number>
-  /** What this Service takes. */
+  /** The ports allocated for this Service. */
   readonly claimed: Set<number>
   readonly dryRun: boolean
-  /** The default range unless given. */
+  /** Defaults to the standard node port range. */
   readonly range?: typeof nodePorts
 }
 
@@ -17,11 +17,14 @@ const isOpen = ({ type }: ServiceSpec | Record<string, never>): boolean =>
   type === "NodePort" || type === "LoadBalancer"
 const needsHealthCheck = ({ type, externalTrafficPolicy }: ServiceSpec): boolean =>
   type === "LoadBalancer" && externalTrafficPolicy === "Local"
-/** A load balancer that reaches Pods by itself needs no ports, but may have those it asks for. */
+/**
+ * Whether node ports are allocated automatically. A load balancer that reaches Pods directly gets only those it
+ * specifies.
+ */
 const wantsPorts = ({ type, allocateLoadBalancerNodePorts: allocate }: ServiceSpec): boolean =>
   type === "NodePort" || (type === "LoadBalancer" && allocate !== false)
 
-/** Whether a Service lacks ports that it is to have, or asks for others than it has. */
+/** Whether a Service lacks a node port that it needs, or specifies one that it does not hold. */
 export function needsPorts(spec: ServiceSpec, old: ServiceSpec | undefined, had: readonly number[]): boolean {
   if (!isOpen(spec)) return false
   if (needsHealthCheck(spec) && !(old && needsHealthCheck(old))) return true
@@ -29,8 +32,9 @@ export function needsPorts(spec: ServiceSpec, old: ServiceSpec | undefined, had:
 }
 
 /**
- * Gives a Service's ports their numbers on nodes, in place: those it asks for, else drawn ones; the same for one port of several protocols.
- * `had` are those that it holds already. Upstream: the service registry's initNodePorts, updateNodePorts and healthCheckNodePort.
+ * Assigns node ports in place: the requested ones, or else random ones. One port with several protocols gets one node
+ * port. `had` lists the ports that the Service already holds. Upstream: the service registry's initNodePorts,
+ * updateNodePorts and healthCheckNodePort.
  */
 export function* assignPorts(
   spec: ServiceSpec,
@@ -90,7 +94,7 @@ function* assignMore(spec: ServiceSpec, had: readonly number[], desk: PortDesk):
   return []
 }
 
-/** Takes one port, or any (0); or says in upstream's words why not. */
+/** Allocates the given port, or any port for 0. Returns upstream's error message on failure. */
 function* take(wanted: number, { taken, claimed, dryRun, range = nodePorts }: PortDesk): Flow<never, number | string> {
   const { base, size } = range
   const isFree = (port: number): boolean => !taken.has(port) && !claimed.has(port)
@@ -101,7 +105,7 @@ function* take(wanted: number, { taken, claimed, dryRun, range = nodePorts }: Po
     claimed.add(wanted)
     return wanted
   }
-  // A dry run takes none, and shows numbers that no port has.
+  // A dry run allocates nothing and returns numbers outside the range.
   const offset = portOffset(size)
   const index = dryRun
     ? size + 1 + claimed.size

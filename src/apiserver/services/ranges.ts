@@ -1,17 +1,19 @@
 import { addressAt, formatAddress, networkOf, parseAddress, parseCidr, sizeOf, type Cidr } from "../../base/cidr.ts"
 
-// Numbers that the server hands out. The low part of each range is left to those who ask for a certain one as long as the rest lasts
-// (KEP-3070, KEP-3668).
+// The ranges of cluster IPs and node ports. The low part of each is reserved for explicit requests until the rest is
+// exhausted (KEP-3070, KEP-3668).
 
 /** The addresses of Services: `--service-cluster-ip-range`. */
 export const serviceCidr = "10.96.0.0/12"
 /** `--service-node-port-range` */
 export const nodePorts: { readonly base: number; readonly size: number } = Object.freeze({ base: 30_000, size: 2_768 })
 
-/** How many ports of a range come last. Upstream: portallocator's calculateRangeOffset. */
+/**
+ * The size of the static band of a port range, which is allocated last. Upstream: portallocator's calculateRangeOffset.
+ */
 export const portOffset = (size: number): number => staticPart(size, 32, 128)
 
-/** How many addresses of a block come last. Upstream: ipallocator's calculateRangeOffset. */
+/** The size of the static band of a CIDR, which is allocated last. Upstream: ipallocator's calculateRangeOffset. */
 export const addressOffset = (cidr: Cidr): number =>
   staticPart(Math.min(Number(sizeOf(cidr)), Number.MAX_SAFE_INTEGER), 16, 256)
 
@@ -22,8 +24,8 @@ function staticPart(size: number, step: number, max: number): number {
 }
 
 /**
- * The first free number of `size` that a search from a drawn place finds: above the offset, then below. Undefined where none is free.
- * `drawn` is below `size - offset`.
+ * Finds a free index below `size`. The search starts at a random position above the offset, and tries the indexes below
+ * the offset last. `drawn` must be less than `size - offset`. Returns undefined if none is free.
  */
 export function chooseFree(
   size: number,
@@ -49,17 +51,17 @@ export const blocksOf = (ranges: readonly string[]): readonly Cidr[] =>
     .filter(({ family }) => family === 4)
     .map(networkOf)
 
-/** How many addresses Services can have: neither the network's own nor the last one. */
+/** The number of addresses available to Services, which excludes the network address and the last one. */
 export const addressesIn = (block = defaultBlock): { readonly size: number; readonly offset: number } => ({
   size: Math.max(0, Number(sizeOf(block)) - 2),
   offset: addressOffset(block),
 })
 
-/** The address of an index below the size that {@link addressesIn} gives. */
+/** The address at an index. The index must be less than the size from {@link addressesIn}. */
 export const serviceAddress = (index: number, block = defaultBlock): string =>
   formatAddress(addressAt(block, index + 1))
 
-/** Whether an address is one that Services can have. */
+/** Whether an address can be allocated to a Service. */
 export function isServiceAddress(text: string, block: Cidr): boolean {
   const address = parseAddress(text)
   if (address?.family !== 4) return false

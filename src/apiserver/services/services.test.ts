@@ -16,7 +16,7 @@ const serviceOf = (name: string, spec: object = {}): object => ({
   spec: { ports: [{ port: 80 }], ...spec },
 })
 
-/** "address ports" of a Service as it was answered, or the refusal's words. */
+/** Formats a Service response as "address ports", or returns the error message. */
 function words(body: unknown): string {
   if ((body as Status).kind === "Status") return (body as Status).message ?? ""
   const { spec } = body as Service
@@ -30,7 +30,7 @@ const post = (world: ApiWorld, name: string, spec?: object): string =>
   words(world.ask("POST", services, serviceOf(name, spec)).body)
 const patch = (world: ApiWorld, name: string, spec: object): string =>
   words(world.ask("PATCH", `${services}/${name}`, { spec }, merge).body)
-/** Which addresses are kept, and for whom. */
+/** The allocated addresses, each with its Service. */
 const held = (world: ApiWorld): string[] =>
   (
     world.object("GET", addressPath) as unknown as List<ApiObject & { spec: { parentRef: { name: string } } }>
@@ -40,7 +40,7 @@ const drawn = /^10\.(9[6-9]|1[01]\d)\.\d+\.\d+ 0$/
 const drawnPort = /^10\.\d+\.\d+\.\d+ 3[0-2]\d\d\d$/
 
 describe("a Service's address", () => {
-  it("is drawn from the range, kept by an object, and free again when the Service is gone", () => {
+  it("is drawn from the range, reserved by an IPAddress, and released when the Service is deleted", () => {
     const world = new ApiWorld()
     const said = post(world, "web")
     expect(said).toMatch(drawn)
@@ -62,7 +62,7 @@ describe("a Service's address", () => {
     expect(held(world)).toEqual(["10.96.0.1 kubernetes"])
   })
 
-  it("comes with a port on the nodes for each of very many, as far as there are any", () => {
+  it("comes with a node port for each of many ports, until the range is full", () => {
     const world = new ApiWorld()
     const ports = (count: number): object => ({
       type: "NodePort",
@@ -72,7 +72,7 @@ describe("a Service's address", () => {
     expect(post(world, "more", ports(3_000))).toContain("range is full")
   })
 
-  it("may be asked for, if it is there to be had", () => {
+  it("can be requested if it is free and in range", () => {
     const world = new ApiWorld()
     expect([
       post(world, "dns", { clusterIP: "10.96.0.10" }),
@@ -93,7 +93,7 @@ describe("a Service's address", () => {
     ])
   })
 
-  it("goes with the type that has none, comes back with another, and never changes else", () => {
+  it("is released on a change to ExternalName, reallocated on a change back, and otherwise immutable", () => {
     const world = new ApiWorld()
     const before = post(world, "web")
     expect(patch(world, "web", { clusterIP: "10.96.0.44" })).toBe(
@@ -106,7 +106,7 @@ describe("a Service's address", () => {
     expect(before).toMatch(drawn)
   })
 
-  it("is given back where the Service is refused after all, or was only tried", () => {
+  it("is not kept after a rejected write or a dry run", () => {
     const world = new ApiWorld()
     expect(post(world, "web", { sessionAffinity: "Sometimes", type: "NodePort" })).toContain("spec.sessionAffinity")
     expect(words(world.ask("POST", `${services}?dryRun=All`, serviceOf("web", { type: "NodePort" })).body)).toBe(
@@ -118,7 +118,7 @@ describe("a Service's address", () => {
     expect(post(world, "all", { type: "NodePort", ports: [{ port: 80, nodePort: 30010 }] })).toMatch(/ 30010$/)
   })
 
-  it("is no two Services', however many are made at once", () => {
+  it("is unique even if many Services are created concurrently", () => {
     const world = new ApiWorld()
     for (let i = 0; i < 20; i++) world.send("POST", services, serviceOf(`web-${i}`, { type: "NodePort" }))
     world.run(2)
@@ -128,8 +128,8 @@ describe("a Service's address", () => {
   })
 })
 
-describe("a Service's port on the nodes", () => {
-  it("is drawn, one for each port whatever the protocol, or the one that is asked for", () => {
+describe("a Service's node port", () => {
+  it("is random or as requested, and shared between protocols on the same port", () => {
     const world = new ApiWorld()
     expect(post(world, "a", { type: "NodePort" })).toMatch(drawnPort)
     const dns = world.object(
@@ -159,7 +159,7 @@ describe("a Service's port on the nodes", () => {
     expect(post(world, "lb2", { type: "LoadBalancer", allocateLoadBalancerNodePorts: false })).toMatch(/ 0$/)
   })
 
-  it("stays through updates, and is free again with the type or the Service", () => {
+  it("survives updates, and is released when the type changes or the Service is deleted", () => {
     const world = new ApiWorld()
     const asked = { type: "NodePort", ports: [{ port: 80, nodePort: 30010 }] }
     post(world, "web", asked)
@@ -178,7 +178,7 @@ describe("a Service's port on the nodes", () => {
   })
 })
 
-test("a range is searched from a drawn place above its static part, and there last", () => {
+test("a range is searched from a random position above its static band, and the band comes last", () => {
   const taken = new Set([5, 6])
   expect(chooseFree(8, 3, 2, (i) => !taken.has(i))).toBe(7)
   expect(chooseFree(8, 3, 2, (i) => i < 3)).toBe(0)
@@ -191,7 +191,7 @@ test("a range is searched from a drawn place above its static part, and there la
 })
 
 describeTable("service-ip-and-port-ranges", (cases) => {
-  test("the static parts are as large as upstream's", () => {
+  test("the static bands are as large as upstream's", () => {
     for (const { value } of casesOf(cases, "Test_calculateRangeOffset") as unknown as readonly {
       readonly value: {
         readonly cidr?: string
@@ -206,7 +206,7 @@ describeTable("service-ip-and-port-ranges", (cases) => {
   })
 })
 
-test("the Service `kubernetes` leads to the API servers that live, and comes back when it is deleted", () => {
+test("the Service `kubernetes` points to the live API servers, and is recreated if deleted", () => {
   const world = new ApiWorld()
   expect(world.object("GET", `${services}/kubernetes`)).toMatchObject({
     spec: { clusterIP: "10.96.0.1", ports: [{ name: "https", port: 443, targetPort: 6443 }] },

@@ -77,7 +77,7 @@ function restoredBinding(found: Binding, wanted: Binding): Binding | undefined {
   return missing.length > 0 ? { ...found, subjects: [...subjects, ...missing] } : undefined
 }
 
-/** Tries again if etcd was unavailable or another API server was first. */
+/** Retries if etcd was unavailable or another API server wrote first. */
 export function onBootstrapAnswer(
   context: Context,
   delivery: Extract<Delivery, { type: "response" | "failed" }>,

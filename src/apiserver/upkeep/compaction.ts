@@ -5,7 +5,10 @@ import { answerOf, ask, isError } from "../../etcd/client.ts"
 import type { Revision } from "../../etcd/key-value.ts"
 import type { ApiServerState } from "../state.ts"
 
-/** By this key several API servers take turns, so that each five minutes compact once (upstream: etcd3's compactor). */
+/**
+ * API servers take turns through this key, so that etcd is compacted once every five minutes (upstream: etcd3's
+ * compactor).
+ */
 const turnKey = "compact_rev_key"
 
 export interface CompactionTag {
@@ -19,7 +22,10 @@ export function armCompaction({ config }: ApiServerState, context: Context): voi
   context.round(compactionTimer, plus(context.now, config.compactionMicros), { type: "apiserver/compaction" })
 }
 
-/** Five minutes are over: tries to take the turn, and with it notes the revision of now, up to which the next turn compacts. */
+/**
+ * Runs every five minutes. Tries to take the turn, and records the current revision, which the next turn compacts up
+ * to.
+ */
 export function takeCompactionTurn(state: ApiServerState, context: Context): void {
   const { compactionTurn: operand, compactionRevision } = state.upkeep
   const tag: CompactionTag = { type: "compaction", step: "turn" }

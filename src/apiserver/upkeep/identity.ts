@@ -10,7 +10,8 @@ import type { ApiDriver } from "../driver.ts"
 import type { ApiServerState } from "../state.ts"
 import { submitOwn } from "../submit.ts"
 
-// Each API server says with a Lease of its own that it lives (KEP-1965). It is renewed every 10 s, 0 to 4 % later, and good for an hour.
+// Each API server reports that it is alive through its own Lease (KEP-1965). The Lease is valid for an hour and renewed
+// every 10 s, plus up to 4 % jitter.
 
 const renewEvery = seconds(10)
 const jitterMicros = Math.floor(renewEvery / 25)
@@ -22,7 +23,7 @@ const collection = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases"
 export const identityTask = "identity"
 const identityTimer = "identity"
 
-/** "apiserver-" and 26 letters that follow from the host's name. (Upstream: the beginning of its SHA-256.) */
+/** "apiserver-" and 26 characters derived from the host name. Upstream uses a prefix of its SHA-256. */
 export function identityOf(hostName: string): string {
   const letters = "abcdefghijklmnopqrstuvwxyz234567"
   let text = ""
@@ -30,7 +31,7 @@ export function identityOf(hostName: string): string {
   return `apiserver-${text}`
 }
 
-/** Removes what an earlier life left, makes the Lease, and renews it from then on. */
+/** Takes the next step: delete the Lease of a previous process, create a new one, then keep renewing it. */
 export function nextIdentityStep(driver: ApiDriver, state: ApiServerState, context: Context): void {
   const { upkeep } = state
   const own = `${collection}/${upkeep.identity}`

@@ -16,15 +16,15 @@ import { submitOwn } from "../submit.ts"
 
 export const repairTask = "repair"
 
-/** A request lasts a minute at most: an address that was taken before that, for a Service that is not there, was left behind. */
+/** A request lasts at most a minute, so an older address whose Service does not exist has leaked. */
 const requestMicros = seconds(60)
 const component = "ipallocator-repair-controller"
 const collection = "/apis/networking.k8s.io/v1/ipaddresses"
 
 /**
- * Puts right what the objects that keep addresses and the Services say of each other: an address that was left behind is given back, and
- * one that nothing keeps is kept again. It looks when the server renews its Lease, each ten seconds (upstream looks at each change, and
- * at all Services each three minutes), and writes nothing where all is right. Upstream: the repair loop of ipallocator.
+ * Reconciles IPAddress objects with Services: deletes leaked addresses and recreates missing ones. It runs with each
+ * renewal of the server's Lease, every ten seconds, and writes only if something is wrong. Upstream, the repair loop of
+ * ipallocator, runs on every change and checks all Services every three minutes.
  */
 export function repairAddresses(driver: ApiDriver, state: ApiServerState, context: Context): void {
   if (state.upkeep.repairs.length > 0) return
@@ -32,7 +32,7 @@ export function repairAddresses(driver: ApiDriver, state: ApiServerState, contex
   next(driver, state, context)
 }
 
-/** One request after the other; what failed is found again at the next look. */
+/** Sends the next queued request. The next check finds any repair that failed. */
 export function onRepairAnswer(driver: ApiDriver, state: ApiServerState, context: Context): void {
   state.upkeep.repairs = Object.freeze(state.upkeep.repairs.slice(1))
   next(driver, state, context)

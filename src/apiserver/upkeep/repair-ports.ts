@@ -9,7 +9,7 @@ import { portsKey } from "../services/allocate.ts"
 import { portsOf } from "../services/claims.ts"
 import type { ApiServerState } from "../state.ts"
 
-/** How often it looks, and how many looks a port may be in use by nobody: its Service may be about to be written. */
+/** The check interval, and how many checks a port may stay unused, because its Service may be about to be written. */
 const period = minutes(3)
 const looksMax = 3
 
@@ -19,9 +19,9 @@ export interface PortsTag {
 }
 
 /**
- * Gives back node ports that a request took and left behind. Whoever reads the list of ports each three minutes and finds it right writes
- * nothing. Upstream: the repair loop of portallocator; its list is the truth about ports, as here, so that one that a Service has and the
- * list lacks is put there too (upstream also says so in an Event).
+ * Releases leaked node ports. It reads the list of allocated ports every three minutes, and writes only if the list is
+ * wrong. As in upstream's repair loop of portallocator, the list is authoritative, so a port that a Service uses but
+ * the list lacks is added. Upstream also records an Event for that.
  */
 export function repairPorts(state: ApiServerState, context: Context): void {
   const tag: PortsTag = { type: "ports", step: "read" }
@@ -36,7 +36,7 @@ export function onPortsAnswer(
   delivery: Extract<Delivery, { type: "response" | "failed" }>,
 ): void {
   const answer = answerOf<"range">(delivery)
-  // What was changed meanwhile is looked at the next time.
+  // If the write conflicted, the next check handles it.
   if (step === "write" || isError(answer)) return
   const kept = answer.kvs[0]
   const listed = (kept?.value ?? []) as readonly number[]
@@ -58,7 +58,7 @@ export function onPortsAnswer(
   )
 }
 
-/** Which ports are to be in the list, and at how many looks those that no Service has were found so. */
+/** The ports that the list should contain, and how many checks have found each unused port unused. */
 function judgePorts(
   listed: readonly number[],
   used: ReadonlySet<number>,

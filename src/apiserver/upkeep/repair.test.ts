@@ -22,7 +22,7 @@ const events = (world: ApiWorld): readonly string[] =>
     >
   ).items.map(({ reason, message }) => `${reason}: ${message}`)
 
-/** A client goes away when address and port are taken, and the Service is not written yet. */
+/** Cancels a create after the address and port are allocated but before the Service is written. */
 function left(): ApiWorld {
   const world = new ApiWorld()
   const request = world.send("POST", services, serviceOf("web"))
@@ -33,8 +33,8 @@ function left(): ApiWorld {
   return world
 }
 
-describe("what a client left behind that went away before its Service was written", () => {
-  it("is an address that is given back after a minute, and told of", () => {
+describe("when a client disconnects before its Service is written", () => {
+  it("the leaked address is released after a minute, with an Event", () => {
     const world = left()
     expect(keptFor(world)).toEqual(["kubernetes", "web"])
     world.run(50)
@@ -48,7 +48,7 @@ describe("what a client left behind that went away before its Service was writte
     ])
   })
 
-  it("is a port that is given back at the third look in which no Service has it", () => {
+  it("the leaked port is released at the third check that finds it unused", () => {
     const world = left()
     world.run(6 * 60)
     expect(world.ask("POST", services, serviceOf("other")).body).toMatchObject({
@@ -60,7 +60,7 @@ describe("what a client left behind that went away before its Service was writte
 })
 
 describe("a Service", () => {
-  it("gets the object back that keeps its address", () => {
+  it("gets its deleted IPAddress recreated", () => {
     const world = new ApiWorld()
     world.ask("DELETE", `${addresses}/10.96.0.1`)
     expect(keptFor(world)).toEqual([])
@@ -69,7 +69,7 @@ describe("a Service", () => {
     expect(events(world)).toEqual(["ClusterIPNotAllocated: Cluster IP [IPv4]: 10.96.0.1 is not allocated; repairing"])
   })
 
-  it("keeps what it has, and nothing is written, as long as all is right", () => {
+  it("keeps its allocations, and causes no repair writes while they are consistent", () => {
     const world = new ApiWorld()
     world.ask("POST", services, serviceOf("web"))
     world.run(15 * 60)
@@ -87,7 +87,7 @@ describe("a Service", () => {
 })
 
 describe("the Service kubernetes", () => {
-  it("still leads to the API server after that has started anew", () => {
+  it("still points to the API server after that restarts", () => {
     const world = new ApiWorld()
     const facts = (): readonly unknown[] => [
       (world.object("GET", "/api/v1/namespaces/default/endpoints/kubernetes") as unknown as { subsets: unknown })

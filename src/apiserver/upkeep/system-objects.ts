@@ -14,14 +14,17 @@ import { blocksOf, serviceAddress } from "../services/ranges.ts"
 import type { ApiServerState } from "../state.ts"
 import { submitOwn } from "../submit.ts"
 
-// What is in every cluster because its API servers keep it there: the system's namespaces, the range of Services, the system's priorities, and the Service
-// `kubernetes`, through which Pods reach the API servers that live.
+// The objects that API servers maintain in every cluster: the system namespaces, the default ServiceCIDR, the system
+// PriorityClasses, and the Service `kubernetes`, through which Pods reach the live API servers.
 
 const systemTask = "system-object"
 const systemTimer = "system-objects"
 const retry = seconds(1)
 
-/** Looks at one object after another from `from` on, and mends the first that is not as it should be; its answer comes back here. */
+/**
+ * Checks the objects in order, starting at index `from`, and repairs the first that is wrong. The response continues
+ * the pass.
+ */
 export function ensureSystemObjects(driver: ApiDriver, state: ApiServerState, context: Context, from = 0): void {
   for (let i = from; i < wishes.length; i++) {
     const request = wishes[i]?.(state, context)
@@ -29,7 +32,10 @@ export function ensureSystemObjects(driver: ApiDriver, state: ApiServerState, co
   }
 }
 
-/** Whoever was first with an object, or changed it meanwhile, is right until the next look. */
+/**
+ * Continues the pass, or retries it after a failure. On a conflict, the other writer's version stands until the next
+ * pass.
+ */
 export function onSystemObjectAnswer(
   driver: ApiDriver,
   state: ApiServerState,
@@ -41,13 +47,13 @@ export function onSystemObjectAnswer(
   else context.timer(systemTimer, plus(context.now, retry), { type: "apiserver/system-objects" })
 }
 
-/** What is to be asked for, if anything. */
+/** Returns the request that repairs one system object, if it needs one. */
 type Wish = (state: ApiServerState, context: Context) => OwnRequest | undefined
 
 const known = ({ caches }: ApiServerState, prefix: string, name: string): ApiObject | undefined =>
   caches[prefix]?.objects.get(prefix + name)
 
-/** An object that is made where it is missing, and left alone else. */
+/** Creates an object if it is missing, and never updates it. */
 const present =
   (prefix: string, key: string, path: string, body: JsonObject | ((config: ApiServerConfig) => JsonObject)): Wish =>
   (state) =>
@@ -77,7 +83,9 @@ const priorityClasses = Object.entries(systemPriorityClasses).map(([name, { valu
   }),
 )
 
-/** The range is ready to be taken from. (A controller of the controller manager guards it with a finalizer, too; there is none yet.) */
+/**
+ * Marks the default ServiceCIDR as Ready. Upstream's controller manager also adds a finalizer, which is not simulated.
+ */
 function cidrReady(state: ApiServerState, context: Context): OwnRequest | undefined {
   const cidr = known(state, "/registry/servicecidrs/", "kubernetes")
   const status = cidr && (fieldsOf(cidr)["status"] as JsonObject | undefined)
@@ -98,7 +106,7 @@ function cidrReady(state: ApiServerState, context: Context): OwnRequest | undefi
   }
 }
 
-/** The flag does not change a default ServiceCIDR that exists. */
+/** Logs a mismatch between the flag and an existing default ServiceCIDR. The flag never changes that object. */
 export function checkDefaultCidr(state: ApiServerState, context: Context): void {
   const cidr = known(state, "/registry/servicecidrs/", "kubernetes") as { spec?: { cidrs?: string[] } } | undefined
   const [stored, own] = [cidr?.spec?.cidrs?.join(" "), state.config.serviceCidr]
@@ -119,12 +127,12 @@ const service = ({ serviceCidr, securePort }: ApiServerConfig): JsonObject => ({
   },
 })
 
-/** After so long without renewal a server counts as dead. */
+/** A server counts as dead after this long without renewing its Lease. */
 const aliveMicros = 15_000_000
 
 /**
- * The addresses of the API servers that live. (Real ones keep keys of their own in etcd that end after 15 s; here the Leases by which they
- * say who they are, which are renewed as often, tell the same.)
+ * The addresses of the live API servers. Real ones keep separate etcd keys with a 15 s TTL. Here their identity Leases
+ * serve that purpose, since they are renewed equally often.
  */
 function addressesAlive(state: ApiServerState, context: Context): readonly string[] {
   const now = instant(context.epochMicros + context.now)
@@ -141,7 +149,7 @@ function addressesAlive(state: ApiServerState, context: Context): readonly strin
   return [...new Set([...others, own])].sort()
 }
 
-/** An object that is made where it is missing, and put right where a field differs. */
+/** Creates an object if it is missing, and updates it if one of `fields` differs. */
 const kept =
   (
     prefix: string,
@@ -196,7 +204,7 @@ const endpointSlice = kept(
   }),
 )
 
-/** In the order in which a real server makes them. */
+/** In the order in which a real server creates them. */
 const wishes: readonly Wish[] = [
   ...["kube-system", "kube-public", "default", "kube-node-lease"].map(namespace),
   present("/registry/servicecidrs/", "kubernetes", cidrs, ({ serviceCidr }) => ({

@@ -18,7 +18,7 @@ interface Binding extends ApiObject {
 
 const resource = { group: "", resource: "pods/binding" }
 
-/** POST to a Pod's binding: it belongs to that node from now on. Upstream: the pod registry's BindingREST. */
+/** POST to a Pod's binding: assigns the Pod to a node. Upstream: the pod registry's BindingREST. */
 export function* bind(exchange: Exchange): Asking<Answer | Status> {
   const { namespace, name } = placeOf(exchange)
   const binding = readBinding(exchange)

@@ -9,7 +9,7 @@ import { ok, type Answer, type Exchange } from "../exchange.ts"
 const address = "127.0.0.1"
 const healthRequest: WebRequest = { type: "container/get", path: "/healthz", agent: "kube-probe/1.36", client: address }
 
-/** Each check gives the reason why its component is unhealthy, if it is. */
+/** Each check returns why its component is unhealthy, if it is. */
 const checks: Readonly<Record<string, () => Asking<string | undefined>>> = {
   scheduler: () => checkPort(10259),
   "controller-manager": () => checkPort(10257),

@@ -13,7 +13,10 @@ import { removeObject } from "./delete.ts"
 import { find, fromTheBeginning } from "./list.ts"
 import { listOptions } from "./list-options.ts"
 
-/** DELETE of a collection: what it holds now and is selected, all at once; answers with the objects as they were deleted. (Upstream has one worker.) */
+/**
+ * DELETE of a collection: deletes all selected objects in parallel, and returns them as they were deleted. Upstream
+ * uses one worker.
+ */
 export function* removeCollection(exchange: Exchange): Asking<Answer | Status> {
   const options = listOptions(exchange)
   if (isFailure(options)) return options
@@ -44,7 +47,7 @@ export function* removeCollection(exchange: Exchange): Asking<Answer | Status> {
   )
 }
 
-/** What a flow of one deletion is given. */
+/** The arguments of the child flow for one deletion. */
 export interface RemovalArgs {
   readonly served: ServedArgs
   readonly removal: Removal

@@ -16,18 +16,21 @@ import { collectionKey, objectKey } from "../resources.ts"
 import { objectOf } from "../stored.ts"
 import { write } from "../write.ts"
 
-/** So many evictions may be promised of which the controller of budgets has seen nothing. */
+/** Maximum number of admitted evictions that the disruption controller has not yet observed. */
 const promisesMax = 2_000
 
-/** That a Pod may go. */
+/** Permission to evict a Pod. */
 export interface Leave {
-  /** The budget that lets it go only as it is: not ready, it does not count. */
+  /**
+   * The name of the budget, if it allows the eviction only because the Pod is not ready. The Pod must then be unchanged
+   * when it is deleted.
+   */
   readonly asItIs?: string
 }
 
 /**
- * Asks the disruption budget that counts a Pod whether it may go, and takes it from what the budget allows, so that two evictions in one
- * instant can't both be the last one. Upstream: EvictionREST's checkAndDecrement.
+ * Checks a Pod's disruption budget and decrements its allowed disruptions, so that two concurrent evictions cannot both
+ * use the last one. Upstream: EvictionREST's checkAndDecrement.
  */
 export function* askBudget(exchange: Exchange, pod: Pod, dryRun: boolean): Asking<Leave | Status> {
   const budgets = exchange.server.resources.byId("policy/v1/poddisruptionbudgets")
@@ -52,7 +55,7 @@ export function* askBudget(exchange: Exchange, pod: Pod, dryRun: boolean): Askin
     { ...exchange, resource: budgets, dryRun },
     objectKey(budgets, namespace, name),
     (current) => {
-      // Whoever protected the Pod is gone meanwhile.
+      // The budget was deleted in the meantime.
       if (!current) return { type: "keep" }
       const next = take(current, pod.metadata.name, now)
       return isFailure(next) ? next : { type: "put", draft: { ...current, status: next } as DisruptionBudget }
@@ -93,7 +96,10 @@ function whyNone(name: string, status: BudgetStatus): string {
   return `The disruption budget ${name} needs ${status.desiredHealthy} healthy pods and has ${status.currentHealthy} currently`
 }
 
-/** The controller of budgets has not looked at what the budget says now, or the Pod is no longer as it was when it could go. */
+/**
+ * The error when the disruption controller has not observed the budget's current spec, or the Pod changed after its
+ * eviction was allowed.
+ */
 export const notYetCounted = (name: string): Status =>
   refuse(`The disruption budget ${name} is still being processed by the server.`, 10)
 

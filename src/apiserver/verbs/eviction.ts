@@ -18,7 +18,8 @@ import { askBudget, notYetCounted } from "./disruption-budget.ts"
 const pods = { group: "", resource: "pods" }
 
 /**
- * POST to a Pod's eviction: asks its disruption budget, says why the Pod will go, and deletes it. Upstream: the pod registry's EvictionREST.
+ * POST to a Pod's eviction: checks its disruption budget, adds the DisruptionTarget condition and deletes it. Upstream:
+ * the pod registry's EvictionREST.
  * https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/
  */
 export function* evict(exchange: Exchange): Asking<Answer | Status> {
@@ -43,7 +44,7 @@ export function* evict(exchange: Exchange): Asking<Answer | Status> {
     leave.asItIs === undefined
       ? preconditions
       : { resourceVersion: found.metadata.resourceVersion ?? "", ...preconditions }
-  // Of a Pod that has ended nobody needs to know why.
+  // A finished Pod needs no DisruptionTarget condition.
   const marked =
     dry || hasEnded(found as Pod)
       ? undefined
@@ -52,7 +53,7 @@ export function* evict(exchange: Exchange): Asking<Answer | Status> {
     return marked.code === 409 && leave.asItIs !== undefined && !preconditions?.resourceVersion
       ? notYetCounted(leave.asItIs)
       : marked
-  // What was asked of the Pod's revision was asked of the one before that mark.
+  // The resourceVersion precondition referred to the Pod before the condition was added, so update it.
   const still =
     marked && preconditions?.resourceVersion
       ? { preconditions: { ...preconditions, resourceVersion: marked.object.metadata.resourceVersion ?? "" } }
@@ -65,7 +66,10 @@ export function* evict(exchange: Exchange): Asking<Answer | Status> {
 
 const hasEnded = ({ status }: Pod): boolean => status.phase === "Succeeded" || status.phase === "Failed"
 
-/** Whether it serves anyone: budgets are about those alone. */
+/**
+ * Whether a disruption budget applies to the Pod. Pending, finished and terminating Pods serve no traffic and are
+ * exempt.
+ */
 const isMissed = (pod: Pod): boolean =>
   !hasEnded(pod) && pod.status.phase !== "Pending" && !pod.metadata.deletionTimestamp
 

@@ -11,8 +11,8 @@ import { readOne } from "./get.ts"
 import { containerOf } from "./log.ts"
 
 /**
- * Runs a command in a container, attaches to one or forwards ports: the kubelet of the Pod's node is asked, and joined with the
- * client. Upstream: the Pod registry's ExecREST, AttachREST, PortForwardREST and streamLocation.
+ * Serves exec, attach and port-forward by connecting the client to the kubelet of the Pod's node. Upstream: the Pod
+ * registry's ExecREST, AttachREST, PortForwardREST and streamLocation.
  */
 export function* exec(exchange: Exchange): Asking<Answer | Status> {
   const { info, request } = exchange

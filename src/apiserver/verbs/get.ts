@@ -7,13 +7,16 @@ import { ok, placeOf, type Answer, type Exchange } from "../exchange.ts"
 import { readStored } from "../lookup.ts"
 import { objectKey, serve } from "../resources.ts"
 
-/** GET of an object: with a resourceVersion from the cache, at least as new as that; without one from the store. */
+/**
+ * GET of an object. With a resourceVersion it is read from the cache, once that is at least as new. Without one it is
+ * read from etcd.
+ */
 export function* get(exchange: Exchange): Asking<Answer | Status> {
   const object = yield* readOne(exchange)
   return isFailure(object) ? object : ok(serve(exchange.resource, object), exchange)
 }
 
-/** The object that the path means, in its stored form. */
+/** Reads the object in the path, in its stored form. */
 export function* readOne(exchange: Exchange): Asking<ApiObject | Status> {
   const { resource, info } = exchange
   const { namespace, name } = placeOf(exchange)

@@ -8,7 +8,7 @@ import { badRequest, failure, isFailure } from "../../api/status.ts"
 import type { Exchange } from "../exchange.ts"
 import { flag, invalidOptions, wholeNumber } from "../options.ts"
 
-/** What the query of a list or watch asks for. */
+/** The query options of a list or watch. */
 export interface ListOptions {
   readonly labels: LabelSelector
   readonly fields: FieldSelector
@@ -21,7 +21,7 @@ export interface ListOptions {
   readonly timeoutSeconds: number
 }
 
-/** Reads the query; gives a 400 or 422 in upstream's words (metav1's ValidateListOptions). */
+/** Parses the query. Invalid options get a 400 or 422 with upstream's messages (metav1's ValidateListOptions). */
 export function listOptions({ info, resource, request }: Exchange): ListOptions | Status {
   const of = (name: string): string => first(info.query, name) ?? ""
   const labels = parseLabelSelector(info.labelSelector || of("labelSelector"))
@@ -44,7 +44,7 @@ export function listOptions({ info, resource, request }: Exchange): ListOptions 
   if (isFailure(timeoutSeconds)) return timeoutSeconds
   const options: ListOptions = {
     labels: labels.value,
-    // A path that names an object is a selector by name.
+    // A name in the path acts as a field selector.
     fields:
       info.name && !fields.value.some(({ field }) => field === "metadata.name")
         ? [...fields.value, { field: "metadata.name", operator: "=", value: info.name }]
@@ -87,7 +87,7 @@ function errorsInWatch(
   continueFrom: string,
   sendInitialEvents: boolean | undefined,
 ): FieldError[] {
-  // A watch that says nothing begins with everything there is, as if it had asked for that.
+  // A watch without these options starts with all existing objects, as if it had requested initial events.
   if (match === "" && sendInitialEvents === undefined)
     return continueFrom !== "" && (version === "" || version === "0") ? [forbidden(matchField, noneWithContinue)] : []
   const errors: FieldError[] = []

@@ -16,7 +16,7 @@ import { storeFailure } from "../store-failure.ts"
 import { objectOf } from "../stored.ts"
 import { listOptions, type ListOptions } from "./list-options.ts"
 
-/** What a list found, in key order, from the place where it begins. */
+/** The objects that a list read, in key order from its start key. */
 export interface Found {
   readonly revision: number
   readonly objects: readonly ApiObject[]
@@ -41,7 +41,7 @@ export function* list(exchange: Exchange): Asking<Answer | Status> {
   const last = items.length < wanted.length ? items.at(-1) : undefined
   if (last) {
     metadata.continue = continueToken(found.revision, `${keyIn(exchange, last)}\0`)
-    // What remains is only known where nothing is selected.
+    // The remaining count is only reported without selectors.
     if (options.labels.length + options.fields.length === 0) metadata.remainingItemCount = wanted.length - items.length
   }
   return ok(
@@ -55,7 +55,7 @@ export function* list(exchange: Exchange): Asking<Answer | Status> {
   )
 }
 
-/** All objects that a list without a limit and without a continuation is about. */
+/** Reads the objects of a list from its start, before selectors and the limit are applied. */
 export function* find(
   exchange: Exchange,
   options: Pick<ListOptions, "version" | "match" | "fields" | "limit">,
@@ -63,18 +63,18 @@ export function* find(
 ): Asking<Found | Status> {
   const from = searchedKey(exchange, options)
   if (revision !== 0) return yield* atRevision(exchange, from, { revision, key })
-  // A limit without a word about the match asks for exactly that revision, as it did before there was such a word.
+  // A limit without resourceVersionMatch means exactly that revision, as it did before that parameter existed.
   const isExact = options.match === "Exact" || (options.match === "" && options.limit > 0)
   if (isExact && Number(options.version) > 0)
     return yield* atRevision(exchange, from, { revision: Number(options.version), key: "" })
-  // Consistent reads from the cache (KEP-2340): the store says how far it is, and the cache gets there.
+  // Consistent reads from the cache (KEP-2340): get etcd's current revision, then wait for the cache to reach it.
   const atLeast = options.version === "" ? yield* storeRevision() : Number(options.version)
   if (isFailure(atLeast)) return atLeast
   const late = yield* untilFresh(atLeast as number)
   return late ?? (yield* cachedList(from))
 }
 
-/** Where to look for what is selected: a name narrows it down, to those that begin so. */
+/** The key prefix to search. A selector on the name narrows it to keys that start with that name. */
 export function searchedKey(exchange: Exchange, { fields }: Pick<ListOptions, "fields">): string {
   const { resource } = exchange
   const { namespace } = placeOf(exchange)
@@ -104,13 +104,13 @@ function* atRevision(exchange: Exchange, from: string, { revision, key }: Start)
   )
 }
 
-/** Where a list begins: the revision and key of its continuation, or nothing (0 and "") of both. */
+/** Where a list starts: the revision and key from its continue token, or 0 and "" without one. */
 interface Start {
   readonly revision: number
   readonly key: string
 }
 
-/** The revision of a continuation that takes what is there now, as that of its first part is compacted away. */
+/** The revision in a continue token that reads current data, because the revision of the first page was compacted. */
 const newest = -1
 
 export const fromTheBeginning: Start = Object.freeze({ revision: 0, key: "" })
@@ -126,7 +126,7 @@ function startOf(exchange: Exchange, { continueFrom, version }: ListOptions): St
 
 const tokenVersion = "meta.k8s.io/v1"
 
-/** What a token says, or what is wrong with it. Upstream: apiserver's storage.DecodeContinue. */
+/** Decodes a continue token, or returns why it is invalid. Upstream: apiserver's storage.DecodeContinue. */
 function readContinue(text: string): Start | string {
   const inner = fromBase64Url(text)
   if (inner === undefined) return `illegal base64 data at input byte ${Math.max(0, text.search(/[^A-Za-z0-9_-]/))}`
@@ -144,7 +144,7 @@ function readContinue(text: string): Start | string {
   return key.split("/").some((part) => part === "" || part === "." || part === "..") ? start : { revision: rv, key }
 }
 
-/** The rest of an object's key after that of the collection. */
+/** An object's key relative to the collection's prefix. */
 function keyIn(exchange: Exchange, { metadata }: ApiObject): string {
   const whole = exchange.resource.kind.namespaced && !placeOf(exchange).namespace
   return whole ? `${metadata.namespace}/${metadata.name}` : metadata.name

@@ -22,8 +22,8 @@ interface LogOptions {
 }
 
 /**
- * GET of a Pod's log: the kubelet of its node is asked, and its answer handed on as it comes. Upstream: the Pod registry's LogREST and
- * LogLocation.
+ * GET of a Pod's log: requests it from the node's kubelet and relays the response. Upstream: the Pod registry's LogREST
+ * and LogLocation.
  */
 export function* log(exchange: Exchange): Asking<Answer | Status> {
   const options = optionsOf(exchange)
@@ -35,7 +35,7 @@ export function* log(exchange: Exchange): Asking<Answer | Status> {
   const container = containerOf(pod as unknown as Pod, options.container)
   if (isFailure(container)) return container
   const { nodeName = "" } = (pod as unknown as Pod).spec
-  // A Pod that is on no node has said nothing.
+  // An unscheduled Pod has no log.
   if (nodeName === "") return { type: "answer", code: 204, body: "", headers: { "content-type": "text/plain" } }
   const kubelet = yield* kubeletOf(exchange, nodeName)
   if (isFailure(kubelet)) return kubelet
@@ -87,7 +87,9 @@ const containerNames = ({ spec }: Pick<Pod, "spec">): readonly string[] =>
     (list ?? []).map(({ name }) => name),
   )
 
-/** The container that is meant, which only where there is no other need not be said. Upstream: validateContainer. */
+/**
+ * The requested container. The name may be omitted only if the Pod has a single container. Upstream: validateContainer.
+ */
 export function containerOf({ metadata, spec }: Pod, asked: string): string | Status {
   if (asked !== "")
     return containerNames({ spec }).includes(asked)
@@ -103,7 +105,7 @@ export function containerOf({ metadata, spec }: Pod, asked: string): string | St
   )
 }
 
-/** In the order of their names, as Go writes a query. */
+/** The parameters are sorted by name, as Go encodes a query. */
 function queryOf({ follow, limitBytes, previous, sinceSeconds, sinceTime, tailLines, timestamps }: LogOptions): string {
   const on = (is: boolean): true | undefined => is || undefined
   return queryText({

@@ -33,13 +33,13 @@ const jsonPatch = "application/json-patch+json"
 const mergePatch = "application/merge-patch+json"
 const strategicPatch = "application/strategic-merge-patch+json"
 
-/** Kinds without a built-in schema have no facts by which lists could merge. */
+/** Kinds without a built-in schema have no merge keys, so they do not support strategic merge patches. */
 const patchTypesOf = ({ schema }: Kind): readonly string[] =>
   schema === "" ? [jsonPatch, mergePatch, applyType] : [jsonPatch, mergePatch, strategicPatch, applyType]
 
 /**
- * PATCH of an object or of a part of it. The patch is applied to the newest version, again where that changed meanwhile; only a patch
- * that names a resourceVersion itself can conflict.
+ * PATCH of an object or a subresource. The patch is applied to the latest version, and reapplied if that changes
+ * concurrently. Only a patch that sets a resourceVersion can conflict.
  */
 export function* patch(exchange: Exchange): Asking<Answer | Status> {
   const { resource } = exchange
@@ -83,16 +83,16 @@ function* decide(exchange: Exchange, type: string, current: ApiObject | undefine
   return yield* changeOf(exchange, draft, current)
 }
 
-/** How the request's patch is to be read. */
+/** The patch type of the request, or an error if it is unsupported. */
 export function patchTypeOf({ request, resource }: Exchange): string | Status {
   const type = mediaType(request)
   const patchTypes = patchTypesOf(resource.kind)
   if (patchTypes.includes(type)) return type
-  // Upstream's router knows the types of patches; it is the handler that says which of them a kind can take.
+  // Upstream's router rejects unknown patch types, while the handler rejects those that a kind does not support.
   return type === strategicPatch ? unsupportedMediaType(patchTypes) : routeUnsupported()
 }
 
-/** What the patch makes of an object, as a draft of the resource's kind. */
+/** Applies the patch, and decodes the result as a draft of the resource's kind. */
 export function patchedDraft(exchange: Exchange, type: string, current: ApiObject): ApiObject | Status {
   const patched = patchedObject(exchange, type, current)
   if (isFailure(patched)) return patched
@@ -107,7 +107,10 @@ export function patchedDraft(exchange: Exchange, type: string, current: ApiObjec
   return isFailure(decoded) ? decoded : draftFrom(exchange, decoded)
 }
 
-/** A write of a status keeps the old spec anyway. That of a Pod is most of the object, and neither a default outside it nor the admission of a status depends on it: it is not read again. */
+/**
+ * Skips decoding a Pod's spec in a status patch. A status write keeps the old spec anyway, the spec is most of the
+ * object, and neither other defaults nor status admission depend on it.
+ */
 function withoutKeptSpec({ resource, info }: Exchange, patched: JsonObject, current: ApiObject): JsonObject {
   return info.subresource === "status" &&
     resource.kind.schema === "v1/Pod" &&
@@ -122,7 +125,7 @@ function withoutKeptOwners(patched: JsonObject, current: ApiObject): JsonObject 
   return managedFields === (current.metadata.managedFields as unknown) ? { ...patched, metadata } : patched
 }
 
-/** What a patch has made is no object of the kind. */
+/** The error for a patch whose result is not a valid object of the kind. */
 const unfit = (value: Json | undefined, why: string): Status => unfitText(JSON.stringify(value ?? null), why)
 const unfitText = (text: string, why: string): Status =>
   invalid({ group: "", kind: "" }, "", [invalidField("patch", text, why)])
@@ -135,7 +138,10 @@ const goKinds: Readonly<Record<string, string>> = {
   number: "int64",
 }
 
-/** A strategic patch makes no text that would be decoded, but an object out of maps, which has words of its own for what does not fit. Upstream: fromUnstructured in the runtime's converter. */
+/**
+ * Rewords a decoding error for a strategic patch. Upstream builds the object from maps instead of decoding JSON, which
+ * has different error messages (fromUnstructured in the runtime's converter).
+ */
 function unrestored(why: string): string {
   const [, what = "", wanted = ""] = /^json: cannot unmarshal ([\w. ]+) into Go .* of type (\S+)$/.exec(why) ?? []
   const kind = goKinds[what.split(" ")[0] ?? ""]
@@ -164,7 +170,7 @@ function patchedObject(
   }
 }
 
-/** What a patch must be before anyone looks what it asks for, in the words of Go's decoder. */
+/** Checks that a patch has the right JSON shape, with the messages of Go's decoder. */
 function whyNoPatch(type: string, value: Json | undefined): string | undefined {
   if (value === undefined) return "unexpected end of JSON input"
   const isFit = type === jsonPatch ? Array.isArray(value) && value.every(isObject) : isObject(value)

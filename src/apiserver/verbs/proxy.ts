@@ -39,7 +39,10 @@ interface EndpointSlice extends ApiObject {
 
 const defaultPort = 80
 
-/** The `proxy` subresource of Pods, Services and Nodes: passes an HTTP request on. Upstream: each registry's ProxyREST and ResourceLocation. */
+/**
+ * The `proxy` subresource of Pods, Services and Nodes, which forwards an HTTP request. Upstream: each registry's
+ * ProxyREST and ResourceLocation.
+ */
 export function* proxy(exchange: Exchange): Asking<Answer | Status> {
   const { info, request } = exchange
   const target = parseTarget(info.name)
@@ -88,7 +91,7 @@ function* handshake(backend: Backend): Asking<Status | undefined> {
   return unavailable(`error trying to reach service: ${why}`)
 }
 
-/** Absolute links in a page must lead through the proxy too. */
+/** Absolute links in a page must go through the proxy too. */
 const withLinksBelow = (prefix: string, html: string): string =>
   html.replace(/(\s(?:href|src|action)=["'])(?=\/(?!\/))/gi, (attribute) => attribute + prefix)
 

@@ -1,4 +1,4 @@
-// The review kinds of the authentication and authorization groups. They are answered and not stored.
+// The review kinds of the authentication and authorization groups. They are evaluated but never stored.
 import { draftOf } from "../../api/draft.ts"
 import { invalid as invalidField, type FieldError } from "../../api/field-error.ts"
 import type { ApiObject, Status } from "../../api/meta.ts"
@@ -127,7 +127,7 @@ function actionOf({ resourceAttributes, nonResourceAttributes }: ReviewSpec): Ac
   return resourceAction({ verb, apiGroup: group, resource, subresource, namespace, name })
 }
 
-/** What users may do in a cluster without RBAC. */
+/** The rules that apply to users in a cluster without RBAC. */
 const rulesWithoutRbac = ({ name }: User): readonly PolicyRule[] =>
   name === anonymousName
     ? [{ verbs: ["get"], nonResourceURLs: publicPaths }]

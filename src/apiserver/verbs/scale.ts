@@ -21,7 +21,8 @@ import { changeOf, write, type Change } from "../write.ts"
 import { readOne } from "./get.ts"
 import { patchedDraft, patchTypeOf } from "./patch.ts"
 
-// The subresource by which whoever scales need not know what is scaled. Upstream: each workload registry's ScaleREST.
+// The scale subresource, which lets clients scale a workload without knowing its kind. Upstream: each workload
+// registry's ScaleREST.
 
 /** GET of an object's scale. */
 export function* getScale(exchange: Exchange): Asking<Answer | Status> {
@@ -72,7 +73,7 @@ function* rescale(
     if (owners === "track") trackUpdate(ofScale(exchange), draft, old, now)
     const refused = yield* admitted(exchange.server.admission, attributesOf(exchange, "UPDATE", draft, old, now))
     if (refused) return refused
-    // What a custom resource may be scaled to, its own schema says.
+    // A custom resource's replica count is validated by its own schema.
     const errors = resource.kind.defined
       ? []
       : validateObject(scale, draft as Scale, undefined, { subresource: "scale", now })
@@ -80,14 +81,14 @@ function* rescale(
     const object = scaled(resource.kind, current, draft as Scale)
     if (isFailure(object)) return object
     setEntries(object, entriesAfterScaling(resource.kind, current, draft))
-    // Admission has seen the Scale. It does not see the parent object as well.
+    // Admission already ran on the Scale, and does not run again on the parent object.
     const server = { ...exchange.server, admission: [] }
     return yield* changeOf({ ...exchange, server, info: { ...info, subresource: "" } }, object, current, "settled")
   })
   return isFailure(outcome) ? outcome : ok(scaleOf(resource.kind, serve(resource, outcome.object)), exchange)
 }
 
-/** The object with the replicas of a scale, and under the conditions that the scale's metadata set. */
+/** A copy of the object with the Scale's replicas, and with its uid and resourceVersion as preconditions. */
 function scaled({ scale: paths }: Kind, current: ApiObject, { metadata, spec }: Scale): ApiObject | Status {
   const draft = draftOf(current)
   if (metadata.uid) draft.metadata.uid = metadata.uid
@@ -95,7 +96,7 @@ function scaled({ scale: paths }: Kind, current: ApiObject, { metadata, spec }: 
   const names = (paths?.replicas ?? "").split(".")
   let parent = draft as unknown as Record<string, Json>
   for (const [i, name] of names.slice(0, -1).entries()) {
-    // A custom resource need not have said anything yet.
+    // A custom resource may not have the parent field yet.
     const inner = (parent[name] ??= {})
     if (!isObject(inner))
       return internal(`value cannot be set because .${names.slice(0, i + 1).join(".")} is not a map[string]interface{}`)
@@ -105,7 +106,7 @@ function scaled({ scale: paths }: Kind, current: ApiObject, { metadata, spec }: 
   return draft
 }
 
-/** What an object's scale says. */
+/** Builds the Scale of an object. */
 function scaleOf({ scale: paths }: Kind, object: ApiObject): Scale {
   const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata
   const replicas = at(object, paths?.replicas ?? "") as number | undefined
@@ -136,7 +137,7 @@ const at = (object: ApiObject, path: string): Json | undefined =>
       object as unknown as JsonObject,
     )
 
-/** As text: of a LabelSelector, of a plain map, or as it is. */
+/** Formats a LabelSelector or a plain map as a selector string. A string is returned unchanged. */
 function selectorOf(selector: Json | undefined): string {
   if (!isObject(selector)) return typeof selector === "string" ? selector : ""
   const isLabelSelector = isObject(selector["matchLabels"]) || Array.isArray(selector["matchExpressions"])

@@ -14,13 +14,17 @@ import { lookUp, readStored } from "../lookup.ts"
 import { objectKey, registryRoot } from "../resources.ts"
 import { draftFrom } from "../system-fields.ts"
 
-/** What kubelets ask for on behalf of Pods; such tokens live on for a year, should their reader never look again, and warn after this time. */
+/**
+ * The lifetime that kubelets request for Pod tokens. Such tokens stay valid for a year, in case a client never reloads
+ * them, and their `warnafter` claim is set to this time.
+ */
 const boundSeconds = 3_607
 const extendedSeconds = 365 * 24 * 3_600
 
 /**
- * POST to a ServiceAccount's token. The answer has the shape of a JSON web token, claims included, but nobody signs it: the third part says
- * so. Upstream: the service account registry's TokenREST. https://kubernetes.io/docs/reference/kubernetes-api/authentication-resources/token-request-v1/
+ * POST to a ServiceAccount's token. The result is shaped like a JSON web token, with claims, but is unsigned, and its
+ * third part says so. Upstream: the service account registry's TokenREST.
+ * https://kubernetes.io/docs/reference/kubernetes-api/authentication-resources/token-request-v1/
  */
 export function* requestToken(exchange: Exchange): Asking<Answer | Status> {
   const asked: Exchange = { ...exchange, resource: { ...exchange.resource, kind: tokenRequest } }
@@ -46,7 +50,7 @@ export function* requestToken(exchange: Exchange): Asking<Answer | Status> {
 
 const boundPlurals: Readonly<Record<string, string>> = { Pod: "pods", Secret: "secrets", Node: "nodes" }
 
-/** The claims about the object with which the token ends. */
+/** The claims about the object that the token is bound to. */
 function* boundTo({ spec }: TokenRequest, account: ApiObject): Asking<JsonObject | Status> {
   const { kind = "", name = "", uid } = spec?.boundObjectRef ?? {}
   if (!spec?.boundObjectRef) return {}

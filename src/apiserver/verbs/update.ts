@@ -8,7 +8,7 @@ import { draftFrom } from "../system-fields.ts"
 import { changeOf, write, type Change } from "../write.ts"
 import { newObject } from "./create.ts"
 
-/** PUT of an object or of a subresource that is a part of it. Some kinds are created so, too. */
+/** PUT of an object, or of a subresource that is part of it. For some kinds a PUT can also create the object. */
 export function* update(exchange: Exchange): Asking<Answer | Status> {
   const { resource } = exchange
   const body = decodeObject(exchange)
@@ -23,7 +23,10 @@ export function* update(exchange: Exchange): Asking<Answer | Status> {
     : ok(serve(resource, outcome.object), exchange, outcome.done === "created" ? 201 : 200)
 }
 
-/** A try changes its draft, so one that follows another needs the body anew. It was found good before, and has warned. */
+/**
+ * Each attempt mutates its draft, so a retry decodes the body again. The first decoding already succeeded and added its
+ * warnings.
+ */
 const decodedAgain = (exchange: Exchange): ApiObject => decodeObject({ ...exchange, warnings: [] }) as ApiObject
 
 function* decide(exchange: Exchange, body: ApiObject, current: ApiObject | undefined): Asking<Change | Status> {

@@ -10,12 +10,13 @@ import { serve } from "../resources.ts"
 import { searchedKey, storeRevision } from "./list.ts"
 import { listOptions, type ListOptions } from "./list-options.ts"
 
-/** `--min-request-timeout`; a watch that names no time lasts up to twice as long. */
+/** `--min-request-timeout`. A watch without a timeout lasts up to twice as long. */
 const timeoutSecondsMin = 1_800
 
 /**
- * GET of a collection with `watch`. Without a resourceVersion, or from "0", it begins with everything there is; from N with what came
- * after it; with `sendInitialEvents` with everything, and a bookmark that says so.
+ * GET of a collection with `watch`. Without a resourceVersion, or from "0", it starts with all existing objects. From N
+ * it starts with the changes after N. With `sendInitialEvents` it sends all objects and then a bookmark that marks
+ * their end.
  * https://kubernetes.io/docs/reference/using-api/api-concepts/#semantics-for-watch
  */
 export function* watch(exchange: Exchange): Asking<Answer | Status> {
@@ -28,7 +29,7 @@ export function* watch(exchange: Exchange): Asking<Answer | Status> {
     timeoutSeconds > 0 ? 0 : ((yield { type: "draw", purpose: "watch", below: timeoutSecondsMin }) as number)
   const timeoutMicros = seconds(timeoutSeconds > 0 ? timeoutSeconds : timeoutSecondsMin + drawn)
   const opened = yield* initialEvents(exchange, options)
-  // A watch from a revision that does not come is admitted, and told so in its stream.
+  // A watch whose revision does not arrive in time is accepted, and gets the error in its stream.
   if (isFailure(opened) && opened.reason !== "Timeout") return opened
   const { from, events } = isFailure(opened)
     ? { from: 0, events: [{ type: "ERROR", object: opened } as unknown as WatchEvent] }
@@ -57,7 +58,7 @@ function* initialEvents(
   const everything = sendInitialEvents ?? (version === "" || version === "0")
   const atLeast = sendInitialEvents && version === "" ? yield* storeRevision() : 0
   if (isFailure(atLeast)) return atLeast
-  // A watch that begins later than the cache waits for nothing: what is to come will come.
+  // A watch without initial events need not wait for a future revision, because it gets those changes as they happen.
   const late = yield* untilFresh(everything ? Math.max(Number(version), atLeast) : 0)
   if (late) return late
   if (!everything)

@@ -18,7 +18,7 @@ import { waitsOf } from "../../why/not/waits.ts"
 import { storyOf } from "../../why/story.ts"
 import type { LiveCluster, Observer } from "../live-cluster.ts"
 
-/** The API servers' audit lists are short, so they are read at least this often. */
+/** The API servers' audit logs are short, so they are read at least this often. */
 const eventsPerLook = 200
 /** How many commands and API writes "Why?" can name. */
 const commandsMax = 2_000
@@ -27,8 +27,8 @@ const routineWrite =
   /^\/api\/v1\/namespaces\/[^/]+\/events([/?]|$)|^\/apis\/(coordination|events|authentication|authorization)\.k8s\.io\//
 
 /**
- * What the page needs to know of a served cluster: its objects, the event log and recent causes. It is kept up to date
- * whether or not a page is open. There is no recording and there are no checkpoints, so the cluster can run for days.
+ * The page's view of a served cluster: its objects, the event log and recent causes. It is kept up to date whether or
+ * not a page is open. There is no recording and there are no checkpoints, so the cluster can run for days.
  */
 export class ObservedCluster implements Observer {
   readonly cluster: LiveCluster
@@ -39,7 +39,7 @@ export class ObservedCluster implements Observer {
   /** The page's actions on machines and traffic. */
   readonly actions: Input[] = []
   eventsHandled = 0
-  /** Receives what terminals print. */
+  /** Receives terminal output. */
   onOutputs: ((outputs: readonly Json[]) => void) | undefined
   readonly #ledger: Ledger
   /** The latest commands and API writes, without their manifests. */
@@ -125,7 +125,7 @@ export class ObservedCluster implements Observer {
   }
 
   #log(input: Input): void {
-    // What happened before the input comes before it in the log.
+    // Log earlier events before the input.
     this.look()
     this.journal.add(input.at, [lineOfInput(input, this.#hostName)], eventId(outside, input.number))
   }

@@ -54,7 +54,7 @@ class Page {
     this.socket.send(JSON.stringify(order))
   }
 
-  /** Asks for frames until an answer contains the text. */
+  /** Requests frames until a response contains the text. */
   async sees(text: string): Promise<void> {
     await until(text, () => {
       this.send({ type: "frame", watch: [] })

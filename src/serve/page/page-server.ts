@@ -33,7 +33,7 @@ export class PageServer {
   #observed: ObservedCluster | undefined
   #page: { readonly socket: WebSocket; readonly session: PageSession } | undefined
 
-  /** `report` is told why a page was disconnected after an error. */
+  /** `report` receives the reason when a page is disconnected after an error. */
   constructor(serveFile: RequestListener, report: (problem: string) => void) {
     this.#report = report
     this.#http.on("request", (request, response) => {

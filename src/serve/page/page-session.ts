@@ -19,7 +19,9 @@ import { hostOf, slotOf, type ActorId, type Body } from "../../sim/types.ts"
 import type { TerminalState } from "../../terminal/memory.ts"
 import type { ObservedCluster } from "./observed-cluster.ts"
 
-/** Answers one page's orders about a served cluster. Orders that need a recording or control of time are refused. */
+/**
+ * Handles one page's requests about a served cluster. Requests that need a recording or control of time are rejected.
+ */
 export class PageSession {
   readonly #observed: ObservedCluster
   readonly #answer: (answer: Answer) => void

@@ -63,7 +63,7 @@ const terminalOrders: Readonly<Record<TerminalOrder["type"], Shape<unknown>>> = 
 }
 
 /**
- * Parses a message from the page, or throws. Orders that change the cluster are checked in full, because a malformed
+ * Parses a message from the page, or throws. Requests that change the cluster are fully validated, because a malformed
  * input would stop it for every client. The others only read.
  */
 export function readOrder(text: string): Order {

@@ -9,7 +9,7 @@ const listed: ReadonlyMap<string, string> = new Map(
 
 const read = new Map<string, ReadonlyMap<number, string>>()
 
-/** The names of a message's fields by their numbers: "v1/PodSpec" → 2: "containers". Undefined where there is no such message. */
+/** A message's field names by number: "v1/PodSpec" → 2: "containers". Undefined for an unknown message. */
 export function fieldNames(message: string): ReadonlyMap<number, string> | undefined {
   const known = read.get(message)
   const line = listed.get(message)

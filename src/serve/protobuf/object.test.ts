@@ -7,7 +7,7 @@ import type { Json } from "../../base/json.ts"
 import { fieldNames } from "./messages.ts"
 import { jsonOfProtobuf } from "./object.ts"
 
-/** Objects as Go's serializers of 1.36 write them: in base64 of protobuf, and in JSON. */
+/** Objects as Go's 1.36 serializers write them: as base64-encoded protobuf, and as JSON. */
 const written = readFileSync(new URL("objects.txt", import.meta.url), "utf8")
   .trim()
   .split("\n")
@@ -18,7 +18,7 @@ interface Told {
   readonly kind: string
 }
 
-/** As the API server reads it. */
+/** Decodes JSON text as the API server does. */
 function read(text: string | undefined): unknown {
   const { apiVersion, kind } = JSON.parse(text ?? "null") as Told
   const decoded = decodeObject(
@@ -29,7 +29,7 @@ function read(text: string | undefined): unknown {
 }
 
 test.each(written.map(([bytes, json]) => [(JSON.parse(json) as Told).kind, bytes, json]))(
-  "a %s is read as if it had come as JSON",
+  "a %s decodes to the same object as its JSON",
   (_, bytes, json) => {
     expect(read(jsonOfProtobuf(Buffer.from(bytes, "base64")))).toEqual(read(json))
   },
@@ -38,7 +38,7 @@ test.each(written.map(([bytes, json]) => [(JSON.parse(json) as Told).kind, bytes
 it("knows the number of every field of every kind", () => {
   const all = (message: string): string[] =>
     [...(fieldNames(message)?.values() ?? [])].flatMap((name) => (name.startsWith(">") ? all(name.slice(1)) : [name]))
-  // Published still, and no part of any kind.
+  // These types are still published, but no kind uses them.
   const leftOver = ["networking.k8s.io/v1/NetworkPolicyStatus", "v1/ClaimSource", "v1/Handler"]
   for (const id of definitionIds().filter((each) => !leftOver.includes(each))) {
     const named = [...definitionOf(id).fields.keys()].filter((name) => name !== "apiVersion" && name !== "kind")
@@ -49,7 +49,7 @@ it("knows the number of every field of every kind", () => {
   }
 })
 
-it("reads nothing in what is none, breaks off, is of no known kind, or lies too deep", () => {
+it("never throws on corrupt or truncated input, and returns undefined for other formats", () => {
   const whole = Buffer.from(written[0]?.[0] ?? "", "base64")
   fc.assert(
     fc.property(fc.nat(whole.length - 1), fc.nat(255), (at, byte) => {

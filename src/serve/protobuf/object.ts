@@ -7,17 +7,18 @@ import { fieldsIn, MalformedMessage, packedNumbers, type WireField } from "./wir
 export const protobufType = "application/vnd.kubernetes.protobuf"
 
 type WireValue = WireField["value"]
-/** An object or map that is being read. It has no prototype: a label may have any name. */
+/** An object or map being decoded. It has no prototype, because a label may have any name. */
 type Draft = Record<string, Json>
 const emptyDraft = (): Draft => Object.create(null) as Draft
 
-/** "k8s" and a zero, before the message. */
+/** The magic prefix before the message: "k8s" and a zero byte. */
 const prefix = Buffer.from("k8s\0")
 const depthMax = 100
 
 /**
- * The JSON text of an object that a Go client sent as protobuf, as its typed clients do with all they write; undefined where the bytes are none,
- * or of a type that is not known. Fields that say nothing, which protobuf has and JSON leaves out, are for the API server to drop.
+ * Converts a protobuf object, which Go's typed clients send for every write, to JSON text. Returns undefined for
+ * malformed bytes or an unknown type. Zero-valued fields, which protobuf includes and JSON omits, are left for the API
+ * server to drop.
  * https://kubernetes.io/docs/reference/using-api/api-concepts/#protobuf-encoding
  */
 export function jsonOfProtobuf(body: Buffer): string | undefined {
@@ -25,7 +26,7 @@ export function jsonOfProtobuf(body: Buffer): string | undefined {
   try {
     const [type, raw] = firstThree(body.subarray(prefix.length))
     const [apiVersion, kind] = firstThree(pieceOf(type)).map(textOf)
-    // Options have the version of the group that they are sent to, and one type for all.
+    // Options carry the apiVersion of their target group, but all groups share one type.
     const message = [`${apiVersion}/${kind}`, `meta/v1/${kind}`].find((each) => fieldNames(each) !== undefined)
     if (message === undefined) return undefined
     return JSON.stringify({
@@ -39,7 +40,7 @@ export function jsonOfProtobuf(body: Buffer): string | undefined {
   }
 }
 
-/** Reads the fields of a message into the draft of an object whose JSON has them. */
+/** Decodes a message's fields into the draft of the corresponding JSON object. */
 function readMessage(bytes: Uint8Array, message: string, definition: Definition, draft: Draft, depth: number): Draft {
   if (depth > depthMax) throw new MalformedMessage("nested too deeply")
   const names = fieldNames(message)
@@ -59,7 +60,7 @@ function readMessage(bytes: Uint8Array, message: string, definition: Definition,
 
 const schemaOfSchemas = "apiextensions.k8s.io/v1/JSONSchemaProps"
 const schema: FieldType = definitionOf(schemaOfSchemas).fields.get("not")?.type ?? { is: "any" }
-/** What stands in JSON as one of two types, and here as a message with a field for each. */
+/** Fields that have one of two types in JSON, and are a message with a field for each type in protobuf. */
 const choices: Readonly<Record<string, readonly FieldType[]>> = {
   items: [schema, { is: "list", of: schema }],
   additionalItems: [{ is: "bool" }, schema],
@@ -75,7 +76,7 @@ function readChoice(value: WireValue, types: readonly FieldType[], depth: number
   return chosen ?? null
 }
 
-/** A field's value with what came of it before: lists and maps come one by one. */
+/** Merges one occurrence of a field into its earlier value, because lists and maps arrive one entry at a time. */
 function readField(value: WireValue, type: FieldType, before: Json | undefined, depth: number): Json {
   if (type.is === "list") {
     const items = (before ?? []) as Json[]
@@ -97,7 +98,7 @@ function readValue(value: WireValue, type: FieldType, depth: number): Json {
       return readMessage(pieceOf(value), definition.id, definition, emptyDraft(), depth + 1)
     }
     case "list":
-      // In a map a list is a message, whose only field repeats.
+      // A list inside a map is a message with a single repeated field.
       return Array.from(fieldsIn(pieceOf(value)), (item) => readValue(item.value, type.of, depth))
     case "map":
       throw new MalformedMessage("no map lies in a list or a map")
@@ -117,7 +118,7 @@ function readValue(value: WireValue, type: FieldType, depth: number): Json {
   }
 }
 
-/** Types that have a JSON of their own, by the fields of their messages. */
+/** Decodes the types that have a custom JSON form. */
 function readMade(bytes: Uint8Array, type: "quantity" | "intOrString" | "time" | "microTime" | "any"): Json {
   const [first, second, third] = firstThree(bytes)
   switch (type) {
@@ -136,7 +137,7 @@ function readMade(bytes: Uint8Array, type: "quantity" | "intOrString" | "time" |
   }
 }
 
-/** The fields of a message that has no more than three, none of them a list. */
+/** The fields of a message with at most three fields, none of them repeated. */
 function firstThree(bytes: Uint8Array): readonly [WireValue | undefined, WireValue | undefined, WireValue | undefined] {
   const values: WireValue[] = []
   for (const { number, value } of fieldsIn(bytes)) values[number - 1] = value

@@ -1,15 +1,16 @@
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 
-/** What Go's clients ask for where they need the whole document: the names of its type, the older with an "@". */
+/** The media type that Go clients request for the whole OpenAPI document. The older spelling has an "@". */
 const documentType = /application\/com\.github\.proto-openapi\.spec\.v2[.@]v1\.0\+protobuf/
 
-/** Whether a client wants an OpenAPI document in protobuf, which has its own messages for that. */
+/** Whether a client requests the OpenAPI document in its protobuf encoding. */
 export const wantsDocument = (accept: string | undefined): boolean => documentType.test(accept ?? "")
 export const documentHeaders = { "content-type": "application/com.github.proto-openapi.spec.v2.v1.0+protobuf" } as const
 
 /**
- * An OpenAPI document of version 2 as gnostic's messages have it, as far as our documents go. kubectl reads it for lists and for kinds that no
- * newer document tells of. https://github.com/google/gnostic-models/blob/main/openapiv2/OpenAPIv2.proto
+ * Encodes an OpenAPI v2 document as gnostic's messages, covering only what our documents use. kubectl reads it for
+ * lists and for kinds that are missing from the v3 documents.
+ * https://github.com/google/gnostic-models/blob/main/openapiv2/OpenAPIv2.proto
  */
 export const documentInProtobuf = (document: JsonObject): Buffer =>
   Buffer.concat([
@@ -58,7 +59,7 @@ const operation = (item: JsonObject): Pieces => [
   ...extensions(13, item),
 ]
 
-/** One of a body, of a query and of a path are messages of their own. */
+/** Body, query and path parameters each have their own message type. */
 function parameter(item: JsonObject): Pieces {
   const { in: place, name, required, type, uniqueItems } = item
   if (place === "body")
@@ -92,7 +93,7 @@ const schema = (item: Json): Pieces => [
   ...extensions(31, item),
 ]
 
-/** Any value stands as YAML, and JSON is that. */
+/** Arbitrary values are stored as YAML, of which JSON is a subset. */
 const any = (value: Json): Pieces => [text(2, JSON.stringify(value))]
 
 const extensions = (number: number, item: Json): Pieces =>
@@ -103,7 +104,7 @@ const extensions = (number: number, item: Json): Pieces =>
 const field = (item: Json | undefined, name: string): Json | undefined => (isObject(item) ? item[name] : undefined)
 const values = (item: Json | undefined): readonly Json[] => (Array.isArray(item) ? (item as readonly Json[]) : [])
 
-/** The entries of a map, each a message of its name and value. */
+/** Encodes a map as one name-value message per entry. */
 const named = (number: number, map: Json, write: (value: Json) => Pieces): Pieces =>
   Object.entries(isObject(map) ? map : {}).map(([name, value]) => sub(number, [text(1, name), sub(2, write(value))]))
 
@@ -122,7 +123,7 @@ const flag = (number: number, value: Json | undefined): Buffer =>
 
 const empty = Buffer.alloc(0)
 
-/** A field that holds bytes: its number, their length, and they. */
+/** Encodes a length-delimited field: its tag, its length and the bytes. */
 function sub(number: number, pieces: Pieces): Buffer {
   const length = pieces.reduce((sum, piece) => sum + piece.length, 0)
   return Buffer.concat([varint(number * 8 + 2), varint(length), ...pieces])

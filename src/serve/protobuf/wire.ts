@@ -1,14 +1,17 @@
-/** A field of a protobuf message: a whole number, or bytes, which hold a text, a message, or a number of four or eight bytes. */
+/**
+ * A field of a protobuf message: an integer, or bytes that hold a string, a message, or a fixed 4- or 8-byte number.
+ */
 export interface WireField {
   readonly number: number
   readonly value: bigint | Uint8Array
 }
 
-/** Bytes that are no protobuf message. */
+/** Thrown for bytes that are not a valid protobuf message. */
 export class MalformedMessage extends Error {}
 
 /**
- * The fields of a message, in their order. Throws {@link MalformedMessage} where it breaks off, or has groups, which Kubernetes does not use.
+ * Yields the fields of a message in order. Throws {@link MalformedMessage} if it is truncated or has groups, which
+ * Kubernetes does not use.
  * https://protobuf.dev/programming-guides/encoding/
  */
 export function* fieldsIn(bytes: Uint8Array): Generator<WireField> {
@@ -19,7 +22,7 @@ export function* fieldsIn(bytes: Uint8Array): Generator<WireField> {
   }
 }
 
-/** The numbers of a list that is written as one piece. */
+/** Decodes a packed repeated field of integers. */
 export function packedNumbers(bytes: Uint8Array): bigint[] {
   const reader = new WireReader(bytes)
   const numbers: bigint[] = []
@@ -54,7 +57,7 @@ class WireReader {
     return this.#at >= this.#bytes.length
   }
 
-  /** Seven bits a byte, the lowest first, ten bytes at most; negative numbers are written as 64 bits. */
+  /** Seven bits per byte, least significant first, at most ten bytes. Negative numbers use all 64 bits. */
   varint(): bigint {
     let value = 0n
     for (let shift = 0n; shift < 70n; shift += 7n) {

@@ -21,7 +21,7 @@ type Channel = (typeof channels)[number]
 /** In version 5, a message on this channel closes the channel that it names. */
 const closeChannel = 255
 
-/** Which streams the client asked for. */
+/** The streams that the client requested. */
 export type StreamOptions = Readonly<Record<"stdin" | "stdout" | "stderr" | "tty", boolean>>
 
 interface Output {
@@ -78,7 +78,7 @@ export function commandOverSpdy(tunnel: Tunnel, peer: Peer, options: StreamOptio
   peer.onData = (bytes) => session.receive(bytes)
 }
 
-/** Joins a command in the cluster with a client. `withStatus`: the protocol reports the result as a Status. */
+/** Connects a client to a command in the cluster. With `withStatus`, the protocol reports the result as a Status. */
 function connect(tunnel: Tunnel, options: StreamOptions, withStatus: boolean, output: Output): Input {
   tunnel.onEnd = () => output.close()
   tunnel.onItem = (json) => {

@@ -39,7 +39,7 @@ export class SpdySession {
     this.#opened = opened
   }
 
-  /** Takes bytes from the client. Throws if they are not SPDY. */
+  /** Consumes bytes from the client. Throws if they are not SPDY. */
   receive(bytes: Buffer): void {
     this.#unread = Buffer.concat([this.#unread, bytes])
     while (this.#unread.length >= frameHeaderBytes) {

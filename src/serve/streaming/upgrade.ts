@@ -15,11 +15,11 @@ import { forwardOverSpdy, spdyProtocol, tunnelProtocol } from "./port-forward.ts
 import { commandOverSpdy, commandOverWebSocket, spdyProtocols, webSocketProtocols } from "./remote-command.ts"
 import type { Peer, Tunnel } from "./tunnel.ts"
 
-/** How one kind of request is carried. */
+/** The transport settings for one kind of request. */
 interface Carrier {
-  /** Subprotocols that the server speaks; "" if the client need not name one. */
+  /** Subprotocols that the server supports; "" if the client need not name one. */
   readonly protocols: readonly string[]
-  /** Whether the API server joins it to a kubelet in both directions. */
+  /** Whether the API server relays it to a kubelet in both directions. */
   readonly duplex: boolean
   start(tunnel: Tunnel, peer: Peer, protocol: string): void
 }
@@ -78,7 +78,7 @@ export function serveUpgrade(
   socket.on("close", () => cluster.cancel(id))
 }
 
-/** Answers with an ordinary response instead of switching protocols. */
+/** Sends an ordinary response instead of switching protocols. */
 export function refuseUpgrade(socket: Duplex, { status, body }: HttpResponse): void {
   const text = typeof body === "string" ? body : jsonText(body)
   const type = typeof body === "string" ? "text/plain" : "application/json"

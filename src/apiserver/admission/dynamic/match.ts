@@ -1,4 +1,4 @@
-// Which requests a webhook, policy or binding applies to.
+// Decides which requests a webhook, policy or binding applies to.
 // https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#matching-requests-rules
 import { fromObject, matches, type Labels, type SelectorObject } from "../../../api/selectors.ts"
 import type { Resource } from "../../resources.ts"
@@ -63,7 +63,10 @@ function resourceMatching(
   )
 }
 
-/** The resource as which a request matches the rules; undefined if it does not. No rules, as in a binding, match all. */
+/**
+ * The resource under which a request matches the rules, or undefined. An empty rule list, as in a binding, matches
+ * everything.
+ */
 export function matchRules(criteria: Criteria, attributes: Attributes): Resource | undefined {
   const { resourceRules, excludeResourceRules = [], matchPolicy } = criteria
   if (resourceMatching(excludeResourceRules, matchPolicy, attributes)) return undefined

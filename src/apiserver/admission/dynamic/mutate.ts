@@ -7,7 +7,7 @@ import type { Resource } from "../../resources.ts"
 import type { Attributes } from "../plugin.ts"
 import { convert, isOfResource } from "./review.ts"
 
-/** Puts what a webhook or policy made of an object in its place, decoded and defaulted. Tells whether that changed it. */
+/** Replaces the object with the output of a webhook or policy, decoded and defaulted. Returns whether it changed. */
 export function replaceObject(attributes: Attributes, matched: Resource, patched: Json): Result<boolean> {
   const { object, resource, reinvocation } = attributes
   const { kind } = matched

@@ -1,4 +1,4 @@
-// What validating and mutating admission policies share: pairing policies with bindings and parameters.
+// Code shared by validating and mutating admission policies: pairs policies with bindings and parameters.
 import { withComposedVariables, type Variables } from "../../../api/cel/admission.ts"
 import { parseApiVersion, type ApiObject, type Status } from "../../../api/meta.ts"
 import type { SelectorObject } from "../../../api/selectors.ts"

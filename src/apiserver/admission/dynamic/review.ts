@@ -17,7 +17,7 @@ const namespaces = `${registryRoot}namespaces/`
 
 export interface RequestNamespace {
   readonly object: ApiObject | undefined
-  /** What namespace selectors are matched against; undefined for cluster-scoped objects other than Namespaces. */
+  /** The labels that namespace selectors match. Undefined for cluster-scoped objects other than Namespaces. */
   readonly labels: Labels | undefined
 }
 
@@ -91,7 +91,7 @@ export function variablesOf(
   }
 }
 
-/** Whether all `matchConditions` hold. One that is false decides, even if another fails. */
+/** Whether all `matchConditions` hold. A false condition takes precedence over one that fails to evaluate. */
 export function conditionsHold(
   conditions: readonly { readonly expression: string }[] | undefined,
   variables: Variables,

@@ -79,7 +79,7 @@ export function* callWebhook(
     | { readonly error: NetError }
   if ("error" in outcome)
     return unreachable(outcome.error.code === "timeout" ? "context deadline exceeded" : outcome.error.message)
-  // Only the webhook image stands for an HTTPS server; it is recognised by its JSON.
+  // Only the webhook image counts as an HTTPS server. It is recognised by its JSON response.
   if (outcome.headers?.["content-type"] !== "application/json")
     return unreachable("http: server gave HTTP response to HTTPS client")
   if (outcome.status === 404) return failed("failed to call webhook: the server could not find the requested resource")
