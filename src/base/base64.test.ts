@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { base64, base64Url, fromBase64, fromBase64Url } from "./base64.ts"
 
-test("the examples of RFC 4648, and what URLs cannot have", () => {
+test("encodes the RFC 4648 examples and uses the URL-safe alphabet", () => {
   expect(["", "f", "fo", "foo", "foob", "fooba", "foobar"].map(base64Url)).toEqual([
     "",
     "Zg",
@@ -14,12 +14,12 @@ test("the examples of RFC 4648, and what URLs cannot have", () => {
   expect(base64Url("~~~???")).toBe("fn5-Pz8_")
 })
 
-test("what was written is read again, and what nobody wrote is not", () => {
+test("decodes its own output and rejects invalid input", () => {
   for (const text of ["", "f", "fo", "foo", "foob", "~~~???"]) expect(fromBase64Url(base64Url(text))).toBe(text)
   expect(["Zg==", "Z", "a+b/"].map(fromBase64Url)).toEqual([undefined, undefined, undefined])
 })
 
-test("bytes beyond ASCII, padded", () => {
+test("encodes non-ASCII text as UTF-8, with padding", () => {
   expect(["f", "fo", "foo", "é€😀", "~~~???", "\ud800"].map(base64)).toEqual([
     "Zg==",
     "Zm8=",

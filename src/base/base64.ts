@@ -2,19 +2,19 @@ const common = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"
 
 const urlLetters = `${common}-_`
 
-/** A text of ASCII characters in base64 as URLs and tokens have it (RFC 4648, section 5): without padding. */
+/** Encodes ASCII text as unpadded base64url (RFC 4648, section 5), as used in URLs and tokens. */
 export const base64Url = (text: string): string => encoded(text, urlLetters)
 
 /** A text's UTF-8 bytes in base64 (RFC 4648, section 4), as the values of a Secret are written. */
 export const base64 = (text: string): string => base64OfBytes(utf8(text))
 
-/** The same for bytes, given as characters up to 255. */
+/** Encodes bytes, given as characters up to 255, as base64. */
 export function base64OfBytes(bytes: string): string {
   const digits = encoded(bytes, `${common}+/`)
   return digits.padEnd(Math.ceil(digits.length / 4) * 4, "=")
 }
 
-/** Bytes as characters up to 255. What is half a character becomes the mark for that, as in every encoder. */
+/** Encodes text as UTF-8, one character (up to 255) per byte. A lone surrogate becomes U+FFFD, as in other encoders. */
 export const utf8 = (text: string): string =>
   encodeURIComponent(text.replaceAll(/\p{Surrogate}/gu, "\ufffd")).replaceAll(/%(..)/g, (_, digits: string) =>
     String.fromCharCode(Number.parseInt(digits, 16)),
@@ -31,7 +31,7 @@ function encoded(bytes: string, letters: string): string {
   return out
 }
 
-/** The inverse of {@link base64Url}; undefined where the text is none. */
+/** The inverse of {@link base64Url}. Returns undefined for invalid input. */
 export function fromBase64Url(text: string): string | undefined {
   if (!/^[A-Za-z0-9_-]*$/.test(text) || text.length % 4 === 1) return undefined
   let out = ""
@@ -43,14 +43,14 @@ export function fromBase64Url(text: string): string | undefined {
   return out
 }
 
-/** The text whose UTF-8 bytes a base64 text holds; what is no UTF-8 stays as single characters. */
+/** Decodes base64 as UTF-8 text. If the bytes are not valid UTF-8, each becomes one character. */
 export const fromBase64 = (text: string): string => textOfBytes(bytesIn(text))
 
-/** The bytes that a base64 text holds, as characters of their codes. */
+/** Decodes base64 to bytes, one character per byte. */
 export const bytesIn = (text: string): string =>
   fromBase64Url(text.replaceAll(/[\s=]/g, "").replaceAll("+", "-").replaceAll("/", "_")) ?? ""
 
-/** The text of UTF-8 bytes. */
+/** Decodes UTF-8 bytes. Invalid input is returned unchanged. */
 export function textOfBytes(bytes: string): string {
   try {
     return decodeURIComponent(

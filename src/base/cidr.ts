@@ -2,7 +2,7 @@ import { assert } from "./assert.ts"
 import { formatIpv6, parseIpv6 } from "./ipv6.ts"
 import { memoised } from "./memo.ts"
 
-/** An address as a number with its family; what CIDR arithmetic works on. */
+/** An IP address as a number, for CIDR arithmetic. */
 export interface Address {
   readonly family: 4 | 6
   readonly value: bigint
@@ -10,7 +10,7 @@ export interface Address {
 
 export interface Cidr {
   readonly family: 4 | 6
-  /** The address as written, host bits and all. */
+  /** The address as written, including its host bits. */
   readonly address: bigint
   readonly prefix: number
 }
@@ -20,8 +20,9 @@ const bitsOf = (family: 4 | 6): number => (family === 4 ? 32 : 128)
 const fromBytes = (bytes: readonly number[]): bigint => bytes.reduce((value, byte) => (value << 8n) | BigInt(byte), 0n)
 
 /**
- * Reads an IPv4 or IPv6 address (RFC 4291 texts; no zone). With `sloppy`, leading zeros of IPv4 parts are taken as decimal,
- * as Kubernetes does for old fields. IPv4 in IPv6 clothes ("::ffff:1.2.3.4") counts as IPv4. Undefined where there is none.
+ * Parses an IPv4 or IPv6 address (RFC 4291, no zone), or returns undefined. With `sloppy`, IPv4 octets with leading
+ * zeros are read as decimal, as Kubernetes does for legacy fields. An IPv4-mapped address ("::ffff:1.2.3.4") counts as
+ * IPv4.
  */
 export const parseAddress = (text: string, sloppy = false): Address | undefined =>
   (sloppy ? readSloppily : readStrictly)(text)
@@ -50,14 +51,14 @@ export function formatAddress({ family, value }: Address): string {
   return `${bits >>> 24}.${(bits >>> 16) & 255}.${(bits >>> 8) & 255}.${bits & 255}`
 }
 
-/** Reads "10.0.0.0/8"; undefined where it is none. */
+/** Parses a CIDR such as "10.0.0.0/8". Returns undefined for invalid input. */
 export function parseCidr(text: string, sloppy = false): Cidr | undefined {
   const slash = text.indexOf("/")
   const prefix = text.slice(slash + 1)
   const address = slash < 0 ? undefined : parseAddress(text.slice(0, slash), sloppy)
   if (!address || !(sloppy ? /^\d{1,3}$/ : /^(0|[1-9]\d{0,2})$/).test(prefix)) return undefined
   const mapped = address.family === 4 && text.includes(":")
-  // Of an IPv4 address in IPv6 clothes Go's reader lets a short prefix count as one of IPv4.
+  // For an IPv4-mapped address, Go's parser treats a prefix of up to 32 as an IPv4 prefix.
   const length = Number(prefix) - (mapped && Number(prefix) > 32 ? 96 : 0)
   if (length < 0 || length > bitsOf(address.family)) return undefined
   return { family: address.family, address: address.value, prefix: length }

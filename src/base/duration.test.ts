@@ -55,7 +55,7 @@ describeTable("durations-and-times", (cases) => {
   }
 })
 
-test("a duration survives the way there and back", () => {
+test("a duration round-trips through formatting and parsing", () => {
   fc.assert(
     fc.property(fc.maxSafeInteger(), (micros) => {
       expect(parseDuration(formatDuration(micros as Micros))).toBe(micros)
@@ -63,7 +63,7 @@ test("a duration survives the way there and back", () => {
   )
 })
 
-test("what is no duration is refused", () => {
+test("rejects invalid durations", () => {
   for (const text of ["", "1", "s", "1x", "1 s", "--1s", "1.s.", "."]) expect(parseDuration(text)).toBeUndefined()
 })
 

@@ -1,9 +1,8 @@
 import type { Micros } from "./time.ts"
 
 /**
- * Go's time.Duration in text: "1h30m", "1.5s", "300ms". We keep microseconds; a finer rest is cut off, but never down to 0,
- * which often means "for ever".
- * Gives undefined where `text` is none.
+ * Parses a Go time.Duration such as "1h30m", "1.5s" or "300ms", or returns undefined. Truncates to microseconds, but
+ * never to 0, which often means "forever".
  */
 export function parseDuration(text: string): Micros | undefined {
   if (/^[+-]?0$/.test(text)) return 0 as Micros
@@ -18,7 +17,7 @@ export function parseDuration(text: string): Micros | undefined {
   return Number(text.startsWith("-") ? -micros : micros) as Micros
 }
 
-/** The size of the most negative int64: about 292 years. */
+/** The magnitude of the most negative int64: about 292 years. */
 const nanosMax = 2n ** 63n
 
 const unitNanos: Readonly<Record<string, bigint>> = {
@@ -49,7 +48,7 @@ export function formatDuration(duration: Micros): string {
   return `${sign}${minutes ? `${minutes}m` : ""}${tail}`
 }
 
-/** An age as kubectl prints it: two units while young, one later ("<invalid>" from two seconds into the future on). */
+/** Formats an age as kubectl does, with one or two units. Returns "<invalid>" for two seconds or more in the future. */
 export function humanDuration(duration: Micros): string {
   const seconds = Math.trunc(duration / 1_000_000)
   if (seconds < -1) return "<invalid>"
@@ -71,7 +70,7 @@ export function humanDuration(duration: Micros): string {
 const two = (large: number, largeUnit: string, small: number, smallUnit: string): string =>
   small === 0 ? `${large}${largeUnit}` : `${large}${largeUnit}${small}${smallUnit}`
 
-/** An age in its largest unit alone. */
+/** Formats an age using only its largest unit. */
 export function shortHumanDuration(duration: Micros): string {
   const seconds = Math.trunc(duration / 1_000_000)
   if (seconds < -1) return "<invalid>"

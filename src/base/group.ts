@@ -1,4 +1,4 @@
-/** The items by key, keys and items in the order in which they come. */
+/** Groups items by key, preserving the order of keys and items. */
 export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMap<string, readonly T[]> {
   const groups = new Map<string, T[]>()
   for (const item of items) {

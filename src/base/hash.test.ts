@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { hashValue, rememberHash } from "./hash.ts"
 
-test("a remembered hash is that of an equal value, and tells it from others", () => {
+test("a cached hash matches an equal value and differs from other values", () => {
   const metadata = (name: string): object => Object.freeze({ name, labels: Object.freeze({ app: "web" }) })
   const remembered = metadata("a")
   rememberHash(remembered)
@@ -9,7 +9,7 @@ test("a remembered hash is that of an equal value, and tells it from others", ()
   expect(hashValue({ items: [remembered] })).not.toBe(hashValue({ items: [metadata("b")] }))
 })
 
-test("what lies elsewhere, or in another order, has another hash", () => {
+test("the hash depends on order and nesting", () => {
   const values: readonly unknown[] = [
     [],
     {},

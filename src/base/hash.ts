@@ -1,4 +1,4 @@
-/** A 64-bit running hash in two 32-bit lanes: quick, portable, the same in every engine. Not cryptographic. */
+/** A fast 64-bit running hash in two 32-bit lanes, identical in every JavaScript engine. Not cryptographic. */
 export interface Hash {
   high: number
   low: number
@@ -14,7 +14,7 @@ export function mix(hash: Hash, word: number): void {
   hash.high ^= hash.high >>> 13
 }
 
-/** Mixes a number of any size; whole numbers beyond 32 bits by both halves. */
+/** Mixes a number of any size. Integers beyond 32 bits are mixed as two words. */
 export function mixNumber(hash: Hash, value: number): void {
   if ((value | 0) === value) return mix(hash, value)
   if (!Number.isSafeInteger(value)) return mixString(hash, String(value))
@@ -36,7 +36,9 @@ export function hashString(text: string): number {
   return h | 0
 }
 
-/** A 32-bit hash of UTF-16 code units, four at a time: histories hash far more text than anything else. */
+/**
+ * A 32-bit hash of UTF-16 code units. It reads four at a time, because strings dominate the cost of hashing a history.
+ */
 function hashText(text: string): number {
   const { length } = text
   let h = 0x811c9dc5 ^ length
@@ -58,12 +60,15 @@ function hashText(text: string): number {
 
 const known = new WeakMap<object, number>()
 
-/** Values under an object from which on it pays to remember its hash: Pods and Nodes, not Leases. */
+/**
+ * The minimum number of nested values for which caching an object's hash pays off. Pods and Nodes reach it; Leases do
+ * not.
+ */
 const rememberedFrom = 60
-/** Values met so far; a difference of it is the size of an object. */
+/** Counts the values hashed so far. Its increase while hashing an object is that object's size. */
 const met = { values: 0 }
 
-/** A 32-bit structural hash of a JSON-like value; remembered for the frozen objects in it that are shared and never change. */
+/** A 32-bit structural hash of a JSON-like value. Hashes of large frozen objects in it are cached. */
 export function hashValue(value: unknown): number {
   met.values++
   switch (typeof value) {
@@ -82,7 +87,8 @@ export function hashValue(value: unknown): number {
 
 function hashNumber(value: number): number {
   if ((value | 0) === value) return Math.imul(value ^ 0x27d4eb2f, 0x165667b1)
-  // Model time passes 32 bits after half an hour, and so do actors' addresses in a cluster of thousands: no text is made for these.
+  // Simulated time exceeds 32 bits after half an hour, as do actor addresses in a cluster of thousands. Avoid
+  // converting these to strings.
   return Number.isSafeInteger(value)
     ? Math.imul(value ^ 0x27d4eb2f, 0x165667b1) ^ Math.imul(upperHalf(value), 0x85ebca77)
     : hashText(String(value))
@@ -93,7 +99,7 @@ function hashObject(value: object): number {
   if (cached !== undefined) return cached
   const before = met.values
   const h = Array.isArray(value) ? hashItems(value) : hashFields(value as Record<string, unknown>)
-  // Asked last, and of few: whether an object is frozen costs an engine as much as hashing a small one.
+  // Check this last, because `Object.isFrozen` costs as much as hashing a small object.
   if (met.values - before >= rememberedFrom && Object.isFrozen(value)) known.set(value, h)
   return h
 }
@@ -113,13 +119,13 @@ function hashFields(fields: Readonly<Record<string, unknown>>): number {
   return h
 }
 
-/** The hash of what was met so far and of one thing more: their order shows, and what lies within what. */
+/** Combines the running hash with the next one. The result depends on order and nesting. */
 function after(h: number, next: number): number {
   const mixed = Math.imul(((h << 13) | (h >>> 19)) ^ next, 0x9e3779b1)
   return mixed ^ (mixed >>> 15)
 }
 
-/** Remembers the hash of a frozen object that is small, and met again and again. */
+/** Caches the hash of a small frozen object that is hashed often. */
 export function rememberHash(value: object): void {
   known.set(value, hashObject(value))
 }
@@ -129,7 +135,7 @@ export function hex(hash: Hash): string {
   return (hash.high >>> 0).toString(16).padStart(8, "0") + (hash.low >>> 0).toString(16).padStart(8, "0")
 }
 
-/** A name for a text that is longer than a hash: so many times sixteen hexadecimal digits. */
+/** A longer digest of a string: `words` groups of sixteen hexadecimal digits. */
 export function fingerprint(text: string, words: number): string {
   return Array.from({ length: words }, (_, i) => {
     const hash = emptyHash()

@@ -7,7 +7,7 @@ const objects = Array.from({ length: 12 }, (_, id) => ({ id }))
 const lists = fc.array(fc.array(fc.constantFrom(...objects)), { minLength: 1 })
 const ascending = (a: number, b: number) => a - b
 
-test("the differences lead from each list to the next", () => {
+test("applying the differences to each list gives the next", () => {
   fc.assert(
     fc.property(lists, (history) => {
       const follow = differences(({ id }: { id: number }) => id)

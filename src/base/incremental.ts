@@ -1,8 +1,8 @@
-// Functions of a long list of unchanging objects, such as the Pods of a Service, that differs little from one call to
-// the next. They find the differences by comparing references, so they never read an object twice. Like the caches in
-// memo.ts they lie outside the simulation: a result depends only on the list.
+// Incremental functions over a long list of immutable objects, such as the Pods of a Service, that changes little
+// between calls. They find the differences by comparing references, so they never read an object twice. Like the caches
+// in memo.ts, they are outside the simulation: a result depends only on the list.
 
-/** What was computed for the objects that left and entered a list. A new version of an object does both. */
+/** The results for the objects that left and entered a list. An updated object appears in both. */
 export interface Difference<T> {
   readonly removed: readonly T[]
   readonly added: readonly T[]

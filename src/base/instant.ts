@@ -1,12 +1,15 @@
 import type { Brand } from "./brand.ts"
 import type { Micros } from "./time.ts"
 
-/** A point of wall time: whole microseconds since 1970-01-01T00:00:00Z, exact from 1684 to 2255. A recording's epoch plus model time gives one. */
+/**
+ * A wall-clock time in whole microseconds since 1970-01-01T00:00:00Z, exact from 1684 to 2255. It is a recording's
+ * epoch plus the simulated time.
+ */
 export type Instant = Brand<number, "Instant">
 
 export const instant = (microsSince1970: number): Instant => microsSince1970 as Instant
 
-/** The instant of model time `now` in a world that began at `epoch`. */
+/** The wall-clock time at simulated time `now`, in a world that started at `epoch`. */
 export const instantAt = (epoch: Instant, now: Micros): Instant => (epoch + now) as Instant
 
 const second = 1_000_000
@@ -45,7 +48,7 @@ const two = (n: number): string => (n < 10 ? `0${n}` : String(n))
 
 const rfc3339 = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(?:[.,](\d+))?(Z|[+-]\d\d:\d\d)$/
 
-/** Reads an RFC 3339 time with any offset and fraction (cut to microseconds); undefined where `text` is none. */
+/** Parses an RFC 3339 time with any offset, truncated to microseconds. Returns undefined for invalid input. */
 export function parseInstant(text: string): Instant | undefined {
   const match = rfc3339.exec(text)
   if (!match) return undefined
@@ -81,7 +84,10 @@ function daysOfMonth(year: number, month: number): number {
   return month === 4 || month === 6 || month === 9 || month === 11 ? 30 : 31
 }
 
-/** The day on which a date falls. (The proleptic Gregorian calendar counted in years that begin in March, so that the leap day comes last.) */
+/**
+ * Converts a proleptic Gregorian date to a day number. The calculation starts years in March, so the leap day comes
+ * last.
+ */
 export function daysSince1970(year: number, month: number, date: number): number {
   const y = month <= 2 ? year - 1 : year
   const era = Math.floor(y / 400)
@@ -90,7 +96,7 @@ export function daysSince1970(year: number, month: number, date: number): number
   return era * 146_097 + yearOfEra * 365 + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100) + dayOfYear - 719_468
 }
 
-/** The date of a day; months count from 1. */
+/** Converts days since 1970 to a date. Months start at 1. */
 export function civil(days: number): [year: number, month: number, date: number] {
   const z = days + 719_468
   const era = Math.floor(z / 146_097)

@@ -36,7 +36,7 @@ describeTable("int-or-string", (cases) => {
   }
 })
 
-test("a percentage is rounded as told", () => {
+test("rounds a percentage up or down as requested", () => {
   expect(scaledIntOrPercent("25%", 10, true)).toEqual({ ok: true, value: 3 })
   expect(scaledIntOrPercent("25%", 10, false)).toEqual({ ok: true, value: 2 })
   expect(scaledIntOrPercent(7, 10, false)).toEqual({ ok: true, value: 7 })

@@ -1,6 +1,9 @@
 import ipaddr from "ipaddr.js"
 
-/** The 16 bytes of an IPv6 address (RFC 4291 texts; no zone), and whether it is one of IPv4 in IPv6 clothes ("::ffff:1.2.3.4"). With `sloppy`, leading zeros of IPv4 parts are taken as decimal. */
+/**
+ * Parses an IPv6 address (RFC 4291, no zone) into 16 bytes, and reports whether it is IPv4-mapped ("::ffff:1.2.3.4").
+ * With `sloppy`, IPv4 octets with leading zeros are read as decimal.
+ */
 export function parseIpv6(
   text: string,
   sloppy: boolean,

@@ -11,7 +11,7 @@ export function numberAt(object: JsonObject | undefined, ...path: readonly strin
   return typeof value === "number" ? value : 0
 }
 
-/** The list of objects at a path, or none. */
+/** The objects in the list at a path, or an empty list. */
 export function listAt(object: JsonObject | undefined, ...path: readonly string[]): readonly JsonObject[] {
   const value = valueAt(object, path)
   return Array.isArray(value) ? value.filter(isObject) : []

@@ -1,4 +1,7 @@
-/** A JSON value: what may cross a host, a worker or a file. No undefined, NaN, dates or classes. */
+/**
+ * A JSON value, which can be sent between hosts or workers or saved to a file. Excludes undefined, NaN, dates and class
+ * instances.
+ */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject
 export interface JsonObject {
   readonly [key: string]: Json
@@ -23,7 +26,7 @@ export function equalJson(a: Json | undefined, b: Json | undefined): boolean {
   return left === 0
 }
 
-/** Why `value` is no JSON value, as `path: reason`, or undefined where it is one. */
+/** Explains why `value` is not JSON, as `path: reason`. Returns undefined if it is. */
 export function whyNotJson(value: unknown, path = "", depthMax = 100): string | undefined {
   if (value === null || typeof value === "string" || typeof value === "boolean") return undefined
   if (typeof value === "number")

@@ -1,6 +1,6 @@
 // JavaScript engines round Math.log and Math.exp differently. These series give the same result everywhere.
 
-/** Of a whole number above 0. */
+/** The argument must be a positive integer. */
 export function naturalLog(n: number): number {
   let [rest, halvings] = [n, 0]
   for (; rest > 1.5; halvings++) rest /= 2

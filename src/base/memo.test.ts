@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { memoised } from "./memo.ts"
 
-test("a text is worked on once, unless it is long or many others came since", () => {
+test("computes each key once, unless it is too long or the cache was cleared", () => {
   const asked: number[] = []
   const remembering = memoised((text) => asked.push(text.length), 2)
   for (const length of [1, 2, 1, 5_000, 5_000, 2, 3, 1]) remembering("x".repeat(length))

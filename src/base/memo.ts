@@ -1,7 +1,7 @@
 /**
- * A pure function of a text that remembers what it gave, for texts that come again and again. All callers share a result, so none may change it.
- * `undefined` is worked out anew each time, and with `max` results it forgets them all. It is no part of a world: whatever it remembers, histories are the same.
- * Texts longer than `lengthMax` are not kept: a client could fill the memory with them.
+ * Memoizes a pure function of a string. Callers share results and must not mutate them. `undefined` is not cached, and
+ * the cache is cleared when it holds `max` results. The cache is outside the simulation and never affects a history.
+ * Strings longer than `lengthMax` are not cached, so a client cannot exhaust memory.
  */
 export function memoised<T>(compute: (text: string) => T, max = 10_000, lengthMax = 1_000): (text: string) => T {
   const known = new Map<string, T>()
@@ -9,7 +9,7 @@ export function memoised<T>(compute: (text: string) => T, max = 10_000, lengthMa
     const before = known.get(text)
     if (before !== undefined) return before
     if (text.length > lengthMax) return compute(text)
-    // A copy: to an engine a piece of a longer text may be a view of it, and would keep a whole manifest alive.
+    // Copy the key. A substring may be a view of its parent string, and would keep a whole manifest alive.
     const own = JSON.parse(JSON.stringify(text)) as string
     const result = compute(own)
     if (known.size >= max) known.clear()
@@ -18,7 +18,7 @@ export function memoised<T>(compute: (text: string) => T, max = 10_000, lengthMa
   }
 }
 
-/** The same for a function of an object that never changes: a result is kept as long as its object lives. */
+/** Memoizes a function of an immutable object. A result is cached as long as its object is alive. */
 export function derived<O extends object, T>(compute: (object: O) => T): (object: O) => T {
   const known = new WeakMap<O, T>()
   return (object) => {
@@ -28,7 +28,7 @@ export function derived<O extends object, T>(compute: (object: O) => T): (object
   }
 }
 
-/** The same for a function of two objects. `derivedInContext(compute)(context)` is the function of the second one. */
+/** Memoizes a curried function of two immutable objects: `derivedInContext(compute)(context)(object)`. */
 export function derivedInContext<C extends object, O extends object, T>(
   compute: (context: C, object: O) => T,
 ): (context: C) => (object: O) => T {

@@ -51,7 +51,7 @@ const scaled = (value: number, scale: number, format: QuantityFormat = "DecimalS
   format,
 })
 
-// Upstream writes amounts of a format that it does not know with exponents.
+// Upstream prints quantities of an unknown format with exponents.
 const knownFormat = ({ format }: Columns): QuantityFormat =>
   ["DecimalSI", "BinarySI"].includes(format) ? format : "DecimalExponent"
 
@@ -84,7 +84,7 @@ const checks: Record<string, (row: Columns, table?: string) => void> = {
 }
 
 describeTable("quantity", (cases: readonly Case[]) => {
-  test("every test of the table is read", () => {
+  test("covers every test in the upstream table", () => {
     for (const item of cases) expect(checks).toHaveProperty(item.test ?? "")
   })
   for (const [name, check] of Object.entries(checks)) {
@@ -92,7 +92,7 @@ describeTable("quantity", (cases: readonly Case[]) => {
   }
 })
 
-test("what is printed is read back as the same amount", () => {
+test("a formatted quantity parses to the same amount", () => {
   const formats = fc.constantFrom<QuantityFormat>("DecimalSI", "BinarySI", "DecimalExponent")
   fc.assert(
     fc.property(fc.bigInt({ min: -(10n ** 27n), max: 10n ** 27n }), formats, (nanos, format) => {

@@ -2,8 +2,8 @@ import { assert } from "./assert.ts"
 import { memoised } from "./memo.ts"
 
 /**
- * An amount of a resource, exact to a billionth, as Kubernetes' resource.Quantity: "500m", "1.5Gi", "2e3". Arithmetic
- * keeps the left operand's way of writing. Parsing rounds away from zero below a billionth and caps binary amounts at 2^63 - 1.
+ * A resource amount with nano precision, like Kubernetes' resource.Quantity: "500m", "1.5Gi", "2e3". Arithmetic keeps
+ * the left operand's format. Parsing rounds away from zero below one nano, and caps binary amounts at 2^63 - 1.
  */
 export interface Quantity {
   readonly nanos: bigint
@@ -18,14 +18,14 @@ const decimal: Readonly<Record<string, number>> = { n: -9, u: -6, m: -3, "": 0, 
 const binary: Readonly<Record<string, number>> = { Ki: 10, Mi: 20, Gi: 30, Ti: 40, Pi: 50, Ei: 60 }
 const shape = /^([+-]?)(\d*)(?:\.(\d*))?([numkKMGTPEi]*|[eE][+-]?\d+)$/
 
-/** Reads a quantity; undefined where `text` is none. A bare number is as good as its text. */
+/** Parses a quantity from a string or number. Returns undefined for invalid input. */
 export const parseQuantity = (text: string | number): Quantity | undefined => parse(String(text))
 
 const parse = memoised((text): Quantity | undefined => {
   const match = shape.exec(text)
   if (!match || text === "") return undefined
   const [, sign, whole = "", fraction = "", suffix = ""] = match
-  // Without digits upstream reads the signed zero, but only where nothing follows.
+  // Upstream reads a quantity without digits as zero, but only if it has no suffix.
   if (whole === "" && fraction === "" && suffix !== "") return undefined
   const scale = scaleOf(suffix)
   if (!scale) return undefined
@@ -42,7 +42,7 @@ function scaleOf(suffix: string): { exponent: number; format: QuantityFormat } |
   if (Object.hasOwn(decimal, suffix)) return { exponent: decimal[suffix] as number, format: "DecimalSI" }
   if (Object.hasOwn(binary, suffix)) return { exponent: binary[suffix] as number, format: "BinarySI" }
   const exponent = /^[eE]([+-]?\d{1,9})$/.exec(suffix)
-  // Nobody means more, and the digits of such an amount would not end.
+  // Larger exponents have no real use and would produce huge numbers.
   return exponent && Math.abs(Number(exponent[1])) <= 1_000
     ? { exponent: Number(exponent[1]), format: "DecimalExponent" }
     : undefined
@@ -54,7 +54,7 @@ const ceilDivide = (a: bigint, b: bigint): bigint => a / b + (a % b > 0n ? 1n : 
 const shiftUp = (digits: bigint, places: number): bigint =>
   places >= 0 ? digits * tenTo(places) : ceilDivide(digits, tenTo(-places))
 
-/** The form in which the server gives a quantity back: the largest suffix without a fraction. */
+/** Formats a quantity as the API server does, with the largest suffix that needs no fraction. */
 export function formatQuantity({ nanos, format }: Quantity): string {
   if (nanos === 0n) return "0"
   const size = nanos < 0n ? -nanos : nanos
@@ -76,8 +76,8 @@ function withSuffix(amount: bigint, step: bigint, suffixes: readonly string[]): 
 }
 
 /**
- * What the server stores where a client wrote `text`; undefined where that is no quantity. Texts in an acceptable form stay as they are,
- * "1.500" too, because upstream keeps the text of what it need not convert.
+ * The form in which the API server stores `text`, or undefined if it is not a quantity. Some forms, even "1.500", stay
+ * unchanged, because upstream keeps the original string when it needs no conversion.
  */
 export function canonicalQuantity(text: string | number): string | undefined {
   const trimmed = typeof text === "string" ? text.trim() : String(text)
@@ -108,7 +108,7 @@ function read(quantity: Quantity | string | number): Quantity {
   return found
 }
 
-/** Whole units, rounded away from zero: bytes, CPUs, pods. For what is known to be a quantity. */
+/** The value in whole units (bytes, CPUs, Pods), rounded away from zero. The argument must be a valid quantity. */
 export const wholeValue = (quantity: Quantity | string | number): number =>
   Number(ceilDivide(read(quantity).nanos, giga))
 
@@ -119,7 +119,7 @@ export const milliValue = (quantity: Quantity | string | number): number =>
 /** The amount in units of 10^`exponent`, rounded away from zero. */
 export const scaledValue = (quantity: Quantity, exponent: number): bigint => shiftUp(quantity.nanos, -9 - exponent)
 
-/** The amount as a fraction, as near as a double comes. */
+/** The nearest floating-point value. */
 export function approximate({ nanos }: Quantity): number {
   let [amount, places] = [nanos, 9]
   for (; places > 0 && amount % 10n === 0n; places--) amount /= 10n
@@ -153,7 +153,7 @@ export const multiplyQuantity = ({ nanos, format }: Quantity, by: number | bigin
 export const roundQuantity = (quantity: Quantity, exponent: number): Quantity =>
   exponent <= -9 ? quantity : { nanos: scaledValue(quantity, exponent) * tenTo(9 + exponent), format: quantity.format }
 
-/** Negative, zero or positive, as sort functions want it. */
+/** A sort comparator: negative, zero or positive. */
 export function compareQuantity(a: Quantity | string | number, b: Quantity | string | number): number {
   const [left, right] = [read(a).nanos, read(b).nanos]
   return left < right ? -1 : left > right ? 1 : 0

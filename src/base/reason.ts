@@ -1,4 +1,4 @@
-/** Why something is not done: `say` is a key of the page's catalogue, `about` fills it in. */
+/** Why an action was rejected. `say` is a key in the page's message catalogue, and `about` holds its parameters. */
 export interface Reason<Say extends string = string> {
   readonly say: Say
   readonly about: Readonly<Record<string, string | number>>
@@ -9,6 +9,6 @@ export const because = <const Say extends string>(say: Say, about: Reason["about
   about,
 })
 
-/** The same for a file's problem, which is read by who wrote the file. */
+/** Formats a reason without the message catalogue, for errors shown to the author of a file. */
 export const inShort = ({ say, about }: Reason): string =>
   `action rejected: ${[say, ...Object.values(about)].join(" ")}`

@@ -1,4 +1,4 @@
-/** What may be refused: a value, or why there is none, in words that a learner may see. */
+/** A value, or an error message that can be shown to the user. */
 export type Result<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string }
 
 export const success = <T>(value: T): Result<T> => ({ ok: true, value })

@@ -5,7 +5,7 @@ import { Table } from "./table.ts"
 /** Enough for three levels of nodes. */
 const keyCount = 3_000
 const place = fc.integer({ min: 0, max: keyCount })
-/** Keys come and go in runs, upwards and downwards, so that whole nodes fill and empty. */
+/** Keys are added and deleted in ascending and descending runs, so that whole nodes fill and empty. */
 const step = fc.record({
   does: fc.constantFrom("set", "set", "delete", "clone"),
   table: fc.nat(),
@@ -17,7 +17,7 @@ const step = fc.record({
 test.each([
   ["numbers", (n: number): string | number => n],
   ["texts", (n: number): string | number => `key/${n}`],
-])("a table of %s and all its clones each hold what a sorted list would", (_, keyOf) => {
+])("a table of %s and all its clones match a sorted-list model", (_, keyOf) => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 20, size: "max" }), (steps) => {
       const pairs = [{ table: new Table<string | number, number>(), model: new Map<string | number, number>() }]
@@ -55,7 +55,7 @@ test.each([
   )
 })
 
-test("a table that was emptied begins anew", () => {
+test("an emptied table can be reused", () => {
   const table = new Table(Array.from({ length: keyCount }, (_, i) => [i, i] as const))
   for (const key of table.keys()) table.delete(key)
   expect([table.size, table.first(), table.last(), table.get(1)]).toEqual([0, undefined, undefined, undefined])

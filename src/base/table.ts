@@ -3,11 +3,11 @@ import { assert } from "./assert.ts"
 type Key = string | number
 
 /**
- * A node of a B+ tree. In a leaf `items` are the values of `keys`; above, they are the nodes below, and no key in one of those is less than the
- * key beside it (the first one takes all that is less than the second key).
+ * A B+ tree node. In a leaf, `items` holds the values of `keys`. In an inner node it holds the children, and each key
+ * is a lower bound for its child. The first child takes all keys less than the second key.
  */
 interface Node {
-  /** Only the table that has this token may change it; all others copy it first. */
+  /** Only the table with this token may mutate the node. Other tables copy it first. */
   readonly owner: object
   readonly isLeaf: boolean
   keys: Key[]
@@ -17,14 +17,14 @@ interface Node {
 const itemsMax = 32
 
 /**
- * An ordered map with O(1) `clone` and copy on write: the only mutable collection that an actor's state may hold, and what makes
- * a checkpoint cost its roots. Keys are all strings (ordered by code unit) or all numbers. Clones share values: replace them, never change one.
- *
- * Nodes split when they are full and go when they are empty; none are merged. The height is logarithmic in the number of insertions (Sen and Tarjan,
- * "Deletion without rebalancing in multiway search trees").
+ * An ordered, copy-on-write map with O(1) `clone`. It is the only mutable collection allowed in an actor's state, so a
+ * checkpoint copies only roots. Keys are all strings (ordered by code unit) or all numbers. Clones share values, so
+ * replace a value instead of mutating it.
+ * Nodes split when full and are removed when empty, but never merged. The height is logarithmic in the number of
+ * insertions (Sen and Tarjan, "Deletion without rebalancing in multiway search trees").
  */
 export class Table<K extends Key, V> {
-  // Both are made with the first write: a process has a dozen tables, and most of them stay empty.
+  // Both are created on the first write, because a process has a dozen tables and most stay empty.
   #root: Node | undefined
   #token: object | undefined
   #size = 0
@@ -33,7 +33,7 @@ export class Table<K extends Key, V> {
     if (entries) for (const [key, value] of entries) this.set(key, value)
   }
 
-  /** A table of the same entries that changes independently. O(1). */
+  /** Returns an independent copy in O(1). */
   clone(): Table<K, V> {
     const copy = new Table<K, V>()
     copy.#root = this.#root
@@ -56,7 +56,7 @@ export class Table<K extends Key, V> {
   }
 
   set(key: K, value: V): void {
-    assert(!Number.isNaN(key), "NaN has no place in any order")
+    assert(!Number.isNaN(key), "NaN is not a valid key")
     const owner = (this.#token ??= {})
     const root = this.#root ? owned(this.#root, owner) : { owner, isLeaf: true, keys: [], items: [] }
     if (put(root, key, value)) this.#size++
@@ -66,7 +66,7 @@ export class Table<K extends Key, V> {
       : root
   }
 
-  /** Whether there was something to delete. */
+  /** Returns whether the key was present. */
   delete(key: K): boolean {
     if (!this.#root) return false
     let root = without(this.#root, key, (this.#token ??= {}))
@@ -82,7 +82,9 @@ export class Table<K extends Key, V> {
     this.#size = 0
   }
 
-  /** Entries in key order with `from <= key < below`; either bound may be left out. Do not change the table meanwhile. */
+  /**
+   * Entries in key order with `from <= key < below`. Both bounds are optional. Do not modify the table while iterating.
+   */
   *entries(from?: K, below?: K): IterableIterator<[K, V]> {
     if (this.#root) yield* entriesOf(this.#root, from, below) as Generator<[K, V]>
   }
@@ -116,13 +118,13 @@ export function prefixEnd(prefix: string): string {
   return prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1)
 }
 
-/** The place of the greatest key <= `key`. Where there is none: -1 in a leaf, and the first node below otherwise. */
+/** The index of the greatest key <= `key`. If there is none, returns -1 for a leaf and 0 for an inner node. */
 function placeIn({ isLeaf, keys }: Node, key: Key): number {
   let low = isLeaf ? 0 : 1
   let high = keys.length
   while (low < high) {
     const middle = (low + high) >> 1
-    // The same twice: an engine makes a comparison quick that has met one type only.
+    // The two branches are deliberately identical: JavaScript engines optimize a comparison that sees only one type.
     if (typeof key === "number" ? key < (keys[middle] as number) : key < (keys[middle] as string)) high = middle
     else low = middle + 1
   }
@@ -141,7 +143,7 @@ function valueIn(root: Node, key: Key): unknown {
 const owned = (node: Node, owner: object): Node =>
   node.owner === owner ? node : { owner, isLeaf: node.isLeaf, keys: node.keys.slice(), items: node.items.slice() }
 
-/** Writes below a node that is the writer's own; whether the key is new. */
+/** Sets a key under a node that the table already owns. Returns whether the key is new. */
 function put(node: Node, key: Key, value: unknown): boolean {
   const place = placeIn(node, key)
   if (node.isLeaf) {
@@ -157,7 +159,7 @@ function put(node: Node, key: Key, value: unknown): boolean {
   return isNew
 }
 
-/** Takes the upper half from a node that holds too much. */
+/** Splits an overfull node and returns its upper half. */
 function overflowOf(node: Node): Node | undefined {
   const { owner, isLeaf, keys, items } = node
   if (keys.length <= itemsMax) return undefined
@@ -168,7 +170,7 @@ function overflowOf(node: Node): Node | undefined {
   return { owner, isLeaf, keys: keys.slice(half), items: items.slice(half) }
 }
 
-/** The node without that key, as `owner`'s own; undefined, and nothing is copied, where it is not there. */
+/** Returns the node without the key, owned by `owner`. If the key is absent, copies nothing and returns undefined. */
 function without(node: Node, key: Key, owner: object): Node | undefined {
   const place = placeIn(node, key)
   const child = node.isLeaf ? undefined : without(node.items[place] as Node, key, owner)
@@ -185,7 +187,7 @@ function insert(node: Node, place: number, key: Key, item: unknown): void {
   node.items = node.items.toSpliced(place, 0, item)
 }
 
-// `splice` would make an array that nobody wants.
+// Avoids `splice`, which allocates an array for the removed items.
 function remove({ keys, items }: Node, place: number): void {
   for (let i = place + 1; i < keys.length; i++) {
     keys[i - 1] = keys[i] as Key
@@ -195,13 +197,13 @@ function remove({ keys, items }: Node, place: number): void {
   items.pop()
 }
 
-/** Where in a node the keys from `from` on begin. */
+/** The first index in a node that can hold keys >= `from`. */
 function startIn(node: Node, from: Key): number {
   const place = placeIn(node, from)
   return node.isLeaf && (place < 0 || node.keys[place] !== from) ? place + 1 : place
 }
 
-/** The place behind those of a node that may hold keys less than `below`. */
+/** One past the last index in a node that can hold keys less than `below`. */
 const endIn = (node: Node, below: Key | undefined): number =>
   below === undefined ? node.keys.length : startIn(node, below) + (node.isLeaf ? 0 : 1)
 
@@ -224,17 +226,17 @@ function gather(
 function* entriesOf(node: Node, from: Key | undefined, below: Key | undefined): Generator<[Key, unknown]> {
   const end = endIn(node, below)
   for (let i = from === undefined ? 0 : startIn(node, from); i < end; i++) {
-    assert(i < node.keys.length, "a table was changed while somebody went through it")
+    assert(i < node.keys.length, "a table was modified during iteration")
     if (node.isLeaf) yield [node.keys[i] as Key, node.items[i]]
     else yield* entriesOf(node.items[i] as Node, from, below)
   }
 }
 
-/** The greatest entry below a node, of those up to `limit`. */
+/** The greatest entry under a node with a key <= `limit`. */
 function greatest(node: Node, limit: Key | undefined): [Key, unknown] | undefined {
   const place = limit === undefined ? node.keys.length - 1 : placeIn(node, limit)
   if (node.isLeaf) return place < 0 ? undefined : [node.keys[place] as Key, node.items[place]]
-  // The key by which a node is found may have been deleted since.
+  // A child's separator key may have been deleted, so the entry may be in the previous child.
   return (
     greatest(node.items[place] as Node, limit) ??
     (place > 0 ? greatest(node.items[place - 1] as Node, undefined) : undefined)

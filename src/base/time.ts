@@ -1,6 +1,6 @@
 import type { Brand } from "./brand.ts"
 
-/** Model time or a duration: a whole number of microseconds. Instants count from the recording's epoch. */
+/** Simulated time or a duration, in whole microseconds. Times are relative to the recording's epoch. */
 export type Micros = Brand<number, "Micros">
 
 /** Marks a whole number as microseconds. */
@@ -9,13 +9,12 @@ export const millis = (value: number): Micros => Math.round(value * 1_000) as Mi
 export const seconds = (value: number): Micros => Math.round(value * 1_000_000) as Micros
 export const minutes = (value: number): Micros => seconds(value * 60)
 
-/** An instant that never comes. */
+/** A time that is never reached. */
 export const never = Number.MAX_SAFE_INTEGER as Micros
 
-/** `at` moved by `by`. */
 export const plus = (at: Micros, by: Micros): Micros => (at + by) as Micros
 
-/** The first point of the grid `origin + n * period` (n >= 0) that lies strictly after `after`: the next turn of a loop that only looks. */
+/** The first time `origin + n * period` (n >= 0) strictly after `after`: the next tick of a polling loop. */
 export function nextOnGrid(origin: Micros, period: Micros, after: Micros): Micros {
   if (after < origin) return origin
   return (origin + (Math.floor((after - origin) / period) + 1) * period) as Micros

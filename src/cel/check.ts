@@ -33,7 +33,7 @@ export interface Checked {
   readonly type: Type
   /** The type of each subexpression. */
   readonly types: ReadonlyMap<Node, Type>
-  /** In cel-go's words, ordered by position. */
+  /** Errors with cel-go's messages, ordered by position. */
   readonly errors: readonly ExpressionError[]
   /** The declared variables and functions that the expression refers to. */
   readonly uses: ReadonlySet<string>

@@ -71,7 +71,7 @@ test.each<[string, Json]>([
   ["'it\\'s ' + r'\\n' + victim", "it's \\nnode-2"],
   ["string(elapsed) + ', ' + string(duration('2m')) + ', ' + string([1, 2])", "1m35s, 2m, 1, 2"],
   ["int('12') + size('ab')", 14],
-])("%s gives what it should", (text, value) => {
+])("evaluates %s", (text, value) => {
   expect(run(text)).toEqual(value)
 })
 
@@ -86,31 +86,31 @@ test.each([
   ["(1", "2: ) is missing before the end"],
   ["1 # 2", "2: # is not expected here"],
   ["get('a').nope()", "9: undeclared reference to 'nope'"],
-])("%s is wrong in words, and at a place", (text, message) => {
+])("reports an error and its position for %s", (text, message) => {
   expect(run(text)).toBe(message)
 })
 
 describe("an expression", () => {
-  it("without a value says why", () => {
+  it("reports why its evaluation failed", () => {
     expect(run("get('b').status.phase == 'Running'")).toBe("no value: no such key: status")
     expect(run("pods()[7].name")).toBe("no value: index out of bounds: 7")
     expect(run("1 / 0")).toBe("no value: division by zero")
   })
 
-  it("that would take for ever, or all memory, has no value", () => {
+  it("fails when it exceeds the step budget", () => {
     const grows = `['x']${".map(a, a + a + a + a)".repeat(30)}`
     const loops = `[1,2,3,4,5,6,7,8,9].all(a, ${"[1,2,3,4,5,6,7,8,9].all(a, ".repeat(12)}true${")".repeat(13)}`
     for (const text of [grows, loops]) expect(run(text)).toBe("no value: it takes too many steps")
   })
 
-  it("is refused where it is too long or too deep", () => {
+  it("is rejected if it is too long or too deeply nested", () => {
     expect(run("(".repeat(500))).toMatch(/nested at most/)
     expect(run("!".repeat(500))).toMatch(/nested at most/)
     expect(run("1+".repeat(5_000))).toMatch(/characters/)
     expect(run(`${"1+".repeat(900)}1`)).toMatch(/parts/)
   })
 
-  it("never throws, whatever is written", () => {
+  it("never throws on arbitrary input", () => {
     const words = fc.constantFrom(
       "pods()",
       "victim",
@@ -157,7 +157,7 @@ test.each([
   expect(expression.evidence(pods, (name) => variables[name])).toBe(evidence)
 })
 
-test("startsWith does not pay for the length of its receiver", () => {
+test("startsWith is not charged for the length of its receiver", () => {
   const onLongText = (text: string) => {
     const expression = compile(text, vocabulary)
     if (expression instanceof ExpressionError) throw expression

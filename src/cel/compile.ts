@@ -1,4 +1,4 @@
-// Expressions of lessons and scenarios: lenient CEL over JSON, with a bound on what a foreign file may cost.
+// Expressions in lessons and scenarios: lenient CEL over JSON, with a cost limit because the files are untrusted.
 import type { Json } from "../base/json.ts"
 import { check } from "./check.ts"
 import { evaluate } from "./evaluate.ts"
@@ -24,11 +24,11 @@ type Variables = (name: string) => Json | undefined
 /** An expression that has passed the type checker. */
 export interface Expression<S> {
   readonly type: Type
-  /** The names of the vocabulary that it uses. */
+  /** The vocabulary variables and functions that it uses. */
   readonly uses: ReadonlySet<string>
-  /** Its value, or why it has none: a missing field, or more steps than `fuel`. Never throws. */
+  /** Returns the value, or an error such as a missing field or more steps than `fuel`. Never throws. */
   run(state: S, variables: Variables, fuel?: number): { readonly value: Json } | { readonly error: string }
-  /** Formats a result of `run` for a sentence. */
+  /** Formats a result of `run` for display. */
   text(value: Json): string
   /** Its comparisons with their current operands, such as "2 >= 3"; "" if it has none, or if it fails for another reason. */
   evidence(state: S, variables: Variables, fuel?: number): string
@@ -94,7 +94,7 @@ export function compile<S>(text: string, vocabulary: Vocabulary<S>): Expression<
       }
       const holds = (node: Node): boolean =>
         attempt(() => valueOf(node, state, variables, fuel / (comparisons.length + 1)), NoValue) === true
-      // Then another part of the condition is false, and the comparisons would mislead.
+      // Some other part of the condition is false, so showing the comparisons would mislead.
       if (comparisons.every(holds) && !holds(whole)) return ""
       return comparisons.map(({ left, operator, right }) => `${operand(left)} ${operator} ${operand(right)}`).join(", ")
     },

@@ -18,7 +18,7 @@ import {
   type Value,
 } from "./values.ts"
 
-/** What names stand for, the innermost first. */
+/** Variable bindings, as a linked list with the innermost first. */
 export interface Names {
   readonly name: string
   readonly value: Value
@@ -31,7 +31,10 @@ const typeNames = new Set(
   ),
 )
 
-/** Methods that ask the same of each item, by the names that they give it: one of a list's items or a map's keys, or two of a place and what is there. */
+/**
+ * Macros that evaluate an expression for each item. They bind one variable (a list item or map key) or two (an index or
+ * key, and its value).
+ */
 const macros = new Set(
   "all exists exists_one existsOne filter map transformList transformMap transformMapEntry optMap optFlatMap".split(
     " ",
@@ -47,7 +50,9 @@ export interface Expression {
   readonly library: Library
 }
 
-/** Reads an expression, or says what of it nobody here understands: functions that are not there, or all of it. */
+/**
+ * Parses an expression. On failure, returns the names of its unknown functions, or the whole text if it does not parse.
+ */
 export function readExpression(text: string, library: Library): Expression | readonly string[] {
   try {
     const node = parse(text)
@@ -71,13 +76,13 @@ function callsIn(node: Node, library: Library): readonly string[] {
   ]
 }
 
-/** "sets.contains" of a function in a namespace, "contains" of a method. */
+/** The called name: "sets.contains" for a namespaced function, "contains" for a method. */
 function nameOfCall({ name, on }: Extract<Node, { type: "call" }>, names: Names | undefined, library: Library): string {
   const whole = on && `${chainOf(on, names) ?? ""}.${name}`
   return whole !== undefined && Object.hasOwn(library, whole) ? whole : name
 }
 
-/** "google.protobuf.Duration", where the first name stands for nothing else. */
+/** A dotted name such as "google.protobuf.Duration", unless its first identifier is a bound variable. */
 function chainOf(node: Node, names: Names | undefined): string | undefined {
   if (node.type === "name") return find(node.name, names) ? undefined : node.name
   const outer = node.type === "field" && !node.optional ? chainOf(node.of, names) : undefined
@@ -102,7 +107,9 @@ export interface Host {
   readonly call?: (name: string, taken: readonly Value[]) => Value | undefined
 }
 
-/** Evaluates an expression, or throws a {@link NoValue}. `spend` is told the cost of each step and may throw to stop. */
+/**
+ * Evaluates an expression, or throws a {@link NoValue}. `spend` receives the cost of each step and may throw to abort.
+ */
 export function evaluate(expression: Expression, names: Names | undefined, spend: Spend, host: Host = {}): Value {
   return new Evaluator(expression, spend, host).run(expression.node, names)
 }
@@ -121,7 +128,7 @@ class Evaluator {
   }
 
   run(node: Node, names: Names | undefined): Value {
-    // Lessons pay for the items they visit, not for each node; the parser bounds the number of nodes.
+    // Lenient mode charges per item visited, not per node. The parser limits the number of nodes.
     if (this.#host.lenient) return widened(this.#value(node, names), this.#host.types?.get(node))
     this.#spend(1)
     return this.#value(node, names)
@@ -182,14 +189,14 @@ class Evaluator {
     return value
   }
 
-  /** One side may say it all, even where the other has no value. */
+  /** `&&` and `||`. Either operand can decide the result, even if the other is an error. */
   #logic({ type, left, right }: Extract<Node, { type: "both" | "either" }>, names: Names | undefined): boolean {
     return (
       this.#any([left, right], (side) => this.#decides(side, names) === (type === "either")) === (type === "either")
     )
   }
 
-  /** Whether it holds for any; what has no value counts only where it holds for none. */
+  /** Whether the predicate holds for any item. An error is thrown only if it holds for none. */
   #any<T>(all: Iterable<T>, holds: (one: T) => boolean): boolean {
     let failed: NoValue | undefined
     for (const one of all) {
@@ -237,7 +244,7 @@ class Evaluator {
     if (node?.type !== "field") throw noOverload()
     if (this.#host.lenient) return this.#hasValue(node, names)
     const whole = this.run(node.of, names)
-    // A field that is null is not there.
+    // A null field counts as absent.
     return (inner(isOptional(whole) ? (whole.value ?? new Map()) : whole, node.field) ?? null) !== null
   }
 
@@ -274,7 +281,10 @@ class Evaluator {
     return this.#ask(name, on, each, body, more[0])
   }
 
-  /** `more`: what is made of those for which `body` holds; without it, `body` is that. */
+  /**
+   * Evaluates a comprehension macro. With `more`, `body` is the filter and `more` the transform. Without it, `body` is
+   * the predicate or transform.
+   */
   #ask(name: string, on: Value, all: readonly Entry[], body: Node, more: Node | undefined): Value {
     const holds = ({ names }: Entry): boolean => this.#decides(body, names)
     const picked = (): readonly Entry[] => (more ? all.filter(holds) : all)
@@ -317,7 +327,7 @@ const typeNamed = (name: string): Value | undefined =>
 
 const checkedLiteral = (text: string): bigint => checked(BigInt(/^(?:0x[\da-f]+|\d+)/i.exec(text)?.[0] ?? "0"))
 
-/** Names that are no identifiers are written with words for their signs. */
+/** Escapes for field names that are not identifiers, as in `a__dash__b`. */
 const signs: Readonly<Record<string, string>> = { dot: ".", dash: "-", slash: "/", underscores: "__" }
 const nameOf = (field: string): string =>
   field

@@ -35,7 +35,7 @@ export function widened(value: Value, type: Type | undefined): Value {
   return type === "double" ? Number(value) : value
 }
 
-/** A value as a sentence shows it: "40s", "5m", "node-1, node-2". */
+/** Formats a value for display: "40s", "5m", "node-1, node-2". */
 export function display(value: Value): string {
   if (isA(value, "duration")) return displayDuration(Number(value.value))
   if (isList(value)) return value.items.map(display).join(", ")

@@ -36,7 +36,7 @@ export function operate(operator: Operator, left: Value, right: Value, spend: Sp
   }
 }
 
-/** What it costs to go through a value once. */
+/** The cost of traversing a value once. */
 export const sizeOf = (value: Value): number =>
   (typeof value === "string" ? value.length : isList(value) ? value.items.length : 0) / 10
 

@@ -1,12 +1,12 @@
-/** An expression as it was written. `at` is where it stands in its text, from 0. */
+/** A node of the syntax tree. `at` is its zero-based offset in the source. */
 export type Node = { readonly at: number } & (
   | { readonly type: "value"; readonly value: string | number | boolean | null; readonly whole: boolean }
   | { readonly type: "name"; readonly name: string }
-  // `optional`: "a.?b" and "a[?b]", which give nothing where there is nothing.
+  // `optional`: "a.?b" and "a[?b]", which yield an empty optional if the field or index is absent.
   | { readonly type: "field"; readonly of: Node; readonly field: string; readonly optional?: true }
   | { readonly type: "index"; readonly of: Node; readonly index: Node; readonly optional?: true }
   | { readonly type: "call"; readonly name: string; readonly on: Node | undefined; readonly taken: readonly Node[] }
-  // `optional`: "[?a]", which leaves out what is not there.
+  // `optional`: "[?a]", which omits the item if it is an empty optional.
   | { readonly type: "list"; readonly items: readonly Node[] }
   | { readonly type: "optional"; readonly of: Node }
   // `message`: the type name of an object such as `Object.spec{replicas: 1}`, whose keys are field names.
@@ -19,7 +19,7 @@ export type Node = { readonly at: number } & (
 
 export type Operator = (typeof levels)[number][number]
 
-/** What is wrong with an expression, and where in its text, from 0. */
+/** An error in an expression, with its zero-based offset in the source. */
 export class ExpressionError extends Error {
   readonly at: number
 
@@ -29,7 +29,7 @@ export class ExpressionError extends Error {
   }
 }
 
-/** Operators that bind alike, the loosest first. */
+/** Binary operators grouped by precedence, lowest first. */
 const levels = [
   ["==", "!=", "<=", ">=", "<", ">", "in"],
   ["+", "-"],
@@ -67,7 +67,7 @@ function tokensOf(text: string): readonly Token[] {
   return [...tokens, { type: "end", text: "the end", at: text.length }]
 }
 
-/** Reads an expression of the Common Expression Language; throws an {@link ExpressionError}. */
+/** Parses a Common Expression Language (CEL) expression. Throws an {@link ExpressionError}. */
 export function parse(text: string): Node {
   return new Parser(tokensOf(text)).whole()
 }
@@ -96,7 +96,7 @@ class Parser {
     return new ExpressionError(`${this.#token.text} is not expected here`, this.#token.at)
   }
 
-  /** Takes the next token where it is one of these marks or words. */
+  /** Consumes the next token if it is one of these operators or keywords. */
   #take<T extends string>(...texts: readonly T[]): T | undefined {
     const { type, text } = this.#token
     const found = type === "mark" || text === "in" ? texts.find((each) => each === text) : undefined

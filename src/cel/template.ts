@@ -2,15 +2,15 @@ import type { Json } from "../base/json.ts"
 import { compile, fuelMax, type Vocabulary } from "./compile.ts"
 import { ExpressionError } from "./syntax.ts"
 
-/** A text with expressions in it: "{{ victim }} went silent". */
+/** A string with embedded expressions: "{{ victim }} went silent". */
 export interface Template<S> {
-  /** The text, with what its expressions give here and now; what gives nothing stands as "…". */
+  /** Renders the template with the current values. An expression that fails is shown as "…". */
   text(stage: S, variables: (name: string) => Json | undefined, fuel?: number): string
-  /** The names of the vocabulary that it uses. */
+  /** The vocabulary variables and functions that it uses. */
   readonly uses: ReadonlySet<string>
 }
 
-/** Makes a text ready; or says what is wrong with one of its expressions, and where in the text. */
+/** Compiles a template, or returns the first expression error with its offset in `text`. */
 export function template<S>(text: string, vocabulary: Vocabulary<S>): Template<S> | ExpressionError {
   const parts: ((stage: S, variables: (name: string) => Json | undefined, fuel: number) => string)[] = []
   const uses = new Set<string>()

@@ -1,7 +1,7 @@
 import type { Address, Cidr } from "../base/cidr.ts"
 import { compareQuantity, type Quantity } from "../base/quantity.ts"
 
-/** What an expression of Kubernetes may give. Whole numbers are bigints, others are doubles. https://kubernetes.io/docs/reference/using-api/cel/ */
+/** A CEL value. Ints are bigints, and doubles are numbers. https://kubernetes.io/docs/reference/using-api/cel/ */
 export type Value = null | boolean | string | number | bigint | Fields | List | Special
 
 /** A map or an object. */
@@ -12,7 +12,7 @@ export interface Fields extends Iterable<readonly [Key, Value]> {
 }
 export type Key = string | bigint | boolean
 
-/** `kind`: as the schema has it; the order of sets does not matter, nor that of lists whose items have keys. */
+/** `kind` is the schema's list type. Set and map lists are compared without regard to order. */
 export interface List {
   readonly is: "list"
   readonly items: readonly Value[]
@@ -21,14 +21,13 @@ export interface List {
 }
 
 export interface Specials {
-  /** Without a sign. */
   readonly uint: bigint
-  /** Microseconds, of times since 1970. */
+  /** Microseconds. Timestamps count from 1970. */
   readonly duration: bigint
   readonly timestamp: bigint
-  /** Characters of their codes. */
+  /** One character per byte. */
   readonly bytes: string
-  /** By name. */
+  /** The type's name. */
   readonly type: string
   readonly format: string
   readonly optional: Value | undefined
@@ -45,7 +44,7 @@ export interface SpecialOf<K extends keyof Specials> {
 }
 export type Special = { readonly [K in keyof Specials]: SpecialOf<K> }[keyof Specials]
 
-/** https://semver.org: `early` are the parts of what comes before a release. */
+/** A semantic version (https://semver.org). `prerelease` holds the pre-release identifiers. */
 export interface Version {
   readonly numbers: readonly [major: bigint, minor: bigint, patch: bigint]
   readonly early: readonly string[]
@@ -58,7 +57,7 @@ export interface Url {
   readonly query: string
 }
 
-/** Why an expression has no value, in the words of cel-go. */
+/** An evaluation error, with cel-go's message. */
 export class NoValue extends Error {}
 
 export const noOverload = (): NoValue => new NoValue("no such overload")
@@ -102,13 +101,13 @@ const isNumber = (
 const numberOf = (value: Value): number | bigint =>
   isTagged(value) ? (value as { value: bigint }).value : (value as number | bigint)
 
-/** Told of what it costs to look at something. */
+/** Charges evaluation steps to the cost budget. */
 export type Spend = (steps: number) => void
 
 export function equal(a: Value, b: Value, spend: Spend): boolean {
   if (a === b) return true
   spend(1)
-  // Numbers are equal across their types.
+  // Numbers of different types can be equal.
   if (isNumber(a) && isNumber(b)) return numberOf(a) == numberOf(b) // eslint-disable-line eqeqeq
   if (isFields(a))
     return (
@@ -137,7 +136,7 @@ function equalLists(a: List, b: List, spend: Spend): boolean {
   return one.items.every((item) => other.items.some((each) => equal(item, each, spend)))
 }
 
-/** Negative where `a` comes first. */
+/** A sort comparator: negative if `a` comes first. */
 export function compare(a: Value, b: Value): number {
   if (isNumber(a) && isNumber(b)) {
     const [left, right] = [numberOf(a), numberOf(b)]

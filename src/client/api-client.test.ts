@@ -9,12 +9,12 @@ const answering = (...lines: Line[]): FollowerWorld =>
   new FollowerWorld({ server: scriptedServer({ configmaps: lines, leases: [{ chunks: [[initialEnd(1)]] }] }) })
 const askedAt = ({ asked }: FollowerWorld): readonly Micros[] =>
   asked.filter(({ request }) => request.path === path).map(({ at }) => at)
-/** Times after the first, in hundredths of a second. */
+/** Times relative to the first, in hundredths of a second. */
 const after = (times: readonly Micros[]): number[] => times.map((at) => Math.round((at - (times[0] ?? 0)) / 10_000))
 const limited = (name: string) => asker({ ...admin, name, qps: 20, burst: 5 })
 
-describe("a client of the API server", () => {
-  it("says who asks, and in which form", () => {
+describe("the API client", () => {
+  it("sends the user, user agent and content type", () => {
     const world = answering({})
     world.ask(
       { method: "PATCH", path, body: { data: {} }, contentType: "application/merge-patch+json" },
@@ -34,7 +34,7 @@ describe("a client of the API server", () => {
     })
   })
 
-  it("lets each asker have its burst, then its rate, whatever the others do", () => {
+  it("rate-limits each requester separately, after its burst", () => {
     const world = answering({})
     for (let i = 0; i < 8; i++) world.ask({ method: "GET", path }, limited("one"))
     for (let i = 0; i < 2; i++) world.ask({ method: "GET", path }, limited("two"))
@@ -48,7 +48,7 @@ describe("a client of the API server", () => {
     expect(world.answers).toHaveLength(11)
   })
 
-  it("asks again when a server that is busy says when, and not when it is told no", () => {
+  it("retries a 429 or 5xx response with Retry-After, and no other error", () => {
     const world = answering(
       { status: 429, headers: { "retry-after": "1" } },
       { status: 503, headers: { "retry-after": "2" } },
@@ -67,7 +67,7 @@ describe("a client of the API server", () => {
     expect(askedAt(world)).toHaveLength(5)
   })
 
-  it("gives up after ten more tries, and hands on what the server said", () => {
+  it("gives up after ten retries and returns the last response", () => {
     const world = answering({ status: 429, headers: { "retry-after": "1" } })
     const n = world.ask({ method: "GET", path })
     world.run(minutes(1))
@@ -75,7 +75,7 @@ describe("a client of the API server", () => {
     expect(world.answer(n)?.said).toBe(429)
   })
 
-  it("hears of a request that is never answered when its time is over", () => {
+  it("times out a request that gets no response", () => {
     const world = answering({ silent: true })
     const n = world.ask({ method: "GET", path, timeout: seconds(5) })
     world.run(seconds(4))
@@ -84,7 +84,7 @@ describe("a client of the API server", () => {
     expect(world.answer(n)?.said).toBe("deadline")
   })
 
-  it("hears at once that its server has ended, is refused while there is none, and comes back by itself", () => {
+  it("fails requests at once while the server is down, then reconnects", () => {
     const world = answering({ silent: true }, {})
     const lost = world.ask({ method: "GET", path })
     world.run(seconds(1))
@@ -96,7 +96,7 @@ describe("a client of the API server", () => {
     expect(world.answer(refused)?.said).toBe("refused")
     world.fault("process/start", "kube-apiserver")
     world.run(seconds(1))
-    // The scripted server begins its script anew.
+    // The scripted server restarts its script.
     world.ask({ method: "GET", path })
     const answered = world.ask({ method: "GET", path })
     world.run(seconds(1))

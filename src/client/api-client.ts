@@ -10,30 +10,30 @@ import { userOfCertificate, type Credentials } from "../config/kubeconfig.ts"
 import type { ClientTls } from "../net/tls.ts"
 import { denialIn, type RequestFailure } from "./failures.ts"
 
-/** Who asks, and how fast it may: each controller has its own, over the connection that its process shares. */
+/** The identity and rate limit for API requests. Each controller has its own, and shares its process's connection. */
 export interface Asker {
-  /** The User-Agent, which names the field manager, where it is not `name`. */
+  /** The User-Agent, which also names the field manager. Defaults to `name`. */
   readonly program?: string
   readonly name: string
   readonly user: User
   /** A bearer token, which the API server uses instead of `user`. */
   readonly token?: string
-  /** Requests per second in the long run, and at once; `Infinity` for no limit. */
+  /** The sustained rate (`Infinity` for no limit) and the burst size. */
   readonly qps: number
   readonly burst: number
 }
 
-/** An asker, frozen: states of actors share it. */
+/** Creates a requester. It is frozen so that actor states can share it. */
 export const asker = (fields: Asker): Asker =>
   deepFreeze({ ...fields, user: { ...fields.user, groups: [...fields.user.groups] } })
 
-/** A process's client of the API server: a plain record in its state. */
+/** A process's API server client, stored as plain data in its state. */
 export interface ApiClient {
-  /** Addresses, with a port where it is not 6443. */
+  /** Server addresses. The port defaults to 6443. */
   readonly servers: readonly string[]
-  /** The address of the Pod that asks; undefined for a process of its host. */
+  /** The client's Pod IP, or undefined for a host process. */
   readonly source: string | undefined
-  /** Whether its askers keep to their budgets. */
+  /** Whether client-side rate limits apply. */
   readonly limited: boolean
   /** From its kubeconfig, if it has read one. Frozen. */
   identity?: Identity
@@ -42,17 +42,17 @@ export interface ApiClient {
   tried: number
   /** The open connection, or empty. */
   connection: string
-  /** The open connections to other servers, by `Ask.server`. */
+  /** The open connections to other servers, by `RequestOptions.server`. */
   elsewhere?: Table<string, string>
   nextWaiting: number
-  /** Tokens that each asker had left at a time; negative where requests are promised ahead. */
+  /** Each requester's token bucket: its tokens at a given time. Negative if tokens are reserved in advance. */
   readonly budgets: Table<string, readonly [tokens: number, at: Micros]>
-  /** Requests that wait for a token or for a server that asked for patience. */
+  /** Requests waiting for a rate-limit token or a Retry-After delay. */
   readonly waiting: Table<number, { readonly errand: Errand; readonly cause: EventId }>
 }
 
 export interface Identity extends Credentials {
-  /** The user that the component's askers name. The kubeconfig's user takes its place. */
+  /** The user name in the component's requesters, which the kubeconfig's user replaces. */
   readonly standsFor: string
 }
 
@@ -79,7 +79,7 @@ const userOf = ({ identity }: ApiClient, { user }: Asker): User =>
 const bearerOf = ({ identity }: ApiClient): { readonly authorization?: string } | undefined =>
   identity?.token === undefined ? undefined : { authorization: `Bearer ${identity.token}` }
 
-/** A request on its errand: with it goes what is needed to try again. */
+/** A request in flight, with everything needed to retry it. */
 interface Errand {
   readonly asker: Asker
   readonly request: HttpRequest
@@ -87,7 +87,7 @@ interface Errand {
   readonly timeout: Micros
   readonly streaming: boolean
   readonly attempt: number
-  /** Whether it has its token: one is due for every attempt. */
+  /** Whether it has its rate-limit token. Each attempt needs one. */
   readonly paid: boolean
   readonly server?: string
 }
@@ -102,7 +102,7 @@ export interface Ask {
   readonly server?: string
 }
 
-/** What a process hears from its API server; the tag says which errand it belongs to. */
+/** A response, watch events, the end of a watch, or a network failure. The tag identifies the request. */
 export type Heard =
   | { readonly type: "answer"; readonly tag: unknown; readonly response: HttpResponse }
   | { readonly type: "events"; readonly tag: unknown; readonly items: readonly unknown[] }
@@ -115,9 +115,9 @@ interface ClientTimer extends Body {
 }
 
 const apiServerPort = 6443
-/** client-go gives a request no deadline of its own; the server's handlers give up after 60 s. */
+/** client-go sets no request deadline. The server's handlers time out after 60 s. */
 const timeoutDefault = seconds(64)
-/** client-go sends a request that was answered with Retry-After again at most ten times. */
+/** client-go retries a response with Retry-After at most ten times. */
 const attemptsMax = 11
 
 export const apiClient = (servers: readonly string[], limited = true, source?: string): ApiClient => ({
@@ -131,7 +131,7 @@ export const apiClient = (servers: readonly string[], limited = true, source?: s
   waiting: new Table(),
 })
 
-/** Sends a request as soon as the asker's budget lets it; what comes of it is heard with `tag`. */
+/** Sends a request as soon as the requester's rate limit allows. The reply carries `tag`. */
 export function ask(
   context: Context,
   net: Sockets,
@@ -193,7 +193,7 @@ function connectionTo(context: Context, net: Sockets, client: ApiClient, server:
   return connection
 }
 
-/** Opens a watch: an "answer" with its head, then "events" until "ended" or "failed". */
+/** Opens a watch. It yields an "answer" with the response head, then "events" until "ended" or "failed". */
 export function watch(
   context: Context,
   net: Sockets,
@@ -226,14 +226,17 @@ export function watch(
   })
 }
 
-/** Ends the watches whose tag is meant; nothing more is heard of them. */
+/** Cancels the watches whose tag matches. They produce no further replies. */
 export function unwatch(context: Context, net: Sockets, client: ApiClient, isMeant: (tag: unknown) => boolean): void {
   for (const [number, { errand }] of client.waiting.clone().entries())
     if (isMeant(errand.tag)) client.waiting.delete(number)
   cancelWhere(context, net, (tag) => isErrand(tag) && isMeant(tag.tag))
 }
 
-/** What an event's body means for this process's errands; other deliveries of its network (requests it serves) come beside. */
+/**
+ * Handles a client timer or network event, and returns undefined for any other. `replies` belong to this client's
+ * requests. `others` are the remaining deliveries, such as incoming requests.
+ */
 export function hear(
   context: Context,
   net: Sockets,
@@ -299,7 +302,7 @@ function spend(context: Context, net: Sockets, client: ApiClient, errand: Errand
   else wait(context, client, { ...errand, paid: true }, delay)
 }
 
-/** Takes a token of the asker's bucket; how long until it is there. */
+/** Reserves a token from the requester's bucket, and returns the wait until it is available. */
 function reserve(client: ApiClient, { name, qps, burst }: Asker, now: Micros): Micros {
   if (!client.limited || qps === Infinity) return 0 as Micros
   const [tokens, at] = client.budgets.get(name) ?? [burst, now]
@@ -320,7 +323,7 @@ function sendWaiting(context: Context, net: Sockets, client: ApiClient, number: 
   if (!waiting) return
   const { errand, cause } = waiting
   client.waiting.delete(number)
-  // Because of what wanted it, or of the refusal that it follows, and not of the budget's clock.
+  // Attribute the request to its original cause or the response being retried, not to the timer.
   context.onBehalf(cause, () => (errand.paid ? send : spend)(context, net, client, errand))
 }
 

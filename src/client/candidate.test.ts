@@ -4,7 +4,7 @@ import { candidate, type Candidate } from "./candidate.ts"
 import { ApiWorld } from "../testing/apiserver.ts"
 import type { Program } from "../sim/types.ts"
 
-it("pays no heed to what is meant for a leader before it leads", () => {
+it("ignores the leader's timers until it is elected", () => {
   const heard: string[] = []
   const own = asker({
     name: "part",

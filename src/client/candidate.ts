@@ -18,7 +18,7 @@ import {
 import type { Credentials } from "../config/kubeconfig.ts"
 import type { ElectionSettings } from "../config/leader-election.ts"
 
-/** What every component that stands for election is told. */
+/** Configuration shared by all components that use leader election. */
 export interface CandidateConfig {
   readonly server: string
   readonly limited?: boolean
@@ -30,21 +30,21 @@ export interface CandidateConfig {
   readonly credentials?: Credentials
 }
 
-/** The memory of a process that stands for election. What it needs to do its duties comes when it is elected. */
+/** The state of a process that uses leader election. The leader's own state is added when it is elected. */
 export interface Candidate<C extends CandidateConfig = CandidateConfig> {
   readonly config: C
   readonly net: Sockets
   readonly client: ApiClient
   readonly election: Election
-  /** Tells of its own election. */
+  /** Records the LeaderElection Event. */
   readonly events: Recorder
-  /** Shown where processes are listed. */
+  /** Shown in process listings. */
   leads: boolean
 }
 
-/** What a component does while it leads. */
+/** The callbacks that run while a component is the leader. */
 export interface Duties<S extends Candidate = Candidate> {
-  /** Adds to the memory of who was elected what these duties need, and begins them. */
+  /** Adds the leader's state to the elected candidate, and starts its work. */
   begin(elected: Candidate, context: Context): void
   onTimer(state: S, context: Context, body: Body): void
   onHeard(state: S, context: Context, heard: Heard): void
@@ -52,16 +52,16 @@ export interface Duties<S extends Candidate = Candidate> {
 
 interface Component {
   readonly name: string
-  /** Who its events are from, where that is not its own name. */
+  /** The source of its Events. Defaults to `name`. */
   readonly source?: string
   readonly asker: Asker
-  /** Whether it gives its Lease away when it is told to end. */
+  /** Whether it releases its Lease on SIGTERM. */
   readonly graceful?: boolean
 }
 
 /**
- * A component of which one leads: it stands for election, and has duties while it leads. When it loses its Lease it ends, as real ones do, and
- * whoever keeps it running starts it again.
+ * Builds a program that campaigns for a Lease and runs the callbacks while it is the leader. Like real components, it
+ * exits when it loses the Lease, and relies on its supervisor to restart it.
  */
 export function candidate<S extends Candidate>(
   { name, source = name, asker, graceful = false }: Component,

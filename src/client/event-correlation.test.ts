@@ -14,7 +14,7 @@ const about = (
   message,
 })
 
-/** Tells events to a correlation; every new one is named by a number. */
+/** Returns a function that correlates an event and describes the result. New events are numbered. */
 function teller(correlation: Correlation = emptyCorrelation()): (draft: EventDraft, now: Micros) => string {
   let names = 0
   return (draft, now) => {
@@ -25,8 +25,8 @@ function teller(correlation: Correlation = emptyCorrelation()): (draft: EventDra
   }
 }
 
-describe("the correlation of events", () => {
-  it("counts what says the same about the same object", () => {
+describe("event correlation", () => {
+  it("counts identical events for the same object", () => {
     const tell = teller()
     expect([
       tell(about("web", "one"), seconds(0)),
@@ -43,7 +43,7 @@ describe("the correlation of events", () => {
     ])
   })
 
-  it("tells the tenth message of a reason, and all that follow within ten minutes, as one", () => {
+  it("combines events from the tenth distinct message of a reason, until a ten-minute gap", () => {
     const tell = teller()
     const told = Array.from({ length: 12 }, (_, n) => tell(about("web", `message ${n}`), seconds(n)))
     expect(told.slice(8)).toEqual([
@@ -58,13 +58,13 @@ describe("the correlation of events", () => {
     )
   })
 
-  it("tells 25 events of a type about an object at once, then one in five minutes", () => {
+  it("allows a burst of 25 events per object and type, then one every five minutes", () => {
     const tell = teller()
     const told = Array.from({ length: 27 }, () => tell(about("web", "one"), seconds(1)))
     expect(told.slice(24)).toEqual(["event-1 x25 since T+1: one", "nothing", "nothing"])
     expect(tell(about("db", "one"), seconds(1))).toBe("event-2 x1 since T+1: one")
     expect(tell(about("web", "it goes on", "Pulled", "Normal"), seconds(1))).toBe("event-3 x1 since T+1: it goes on")
-    // What was not told is counted all the same.
+    // Suppressed events are still counted.
     expect(tell(about("web", "one"), (seconds(1) + minutes(5)) as Micros)).toBe("event-1 x28 since T+1: one")
     expect(tell(about("web", "one"), (seconds(2) + minutes(5)) as Micros)).toBe("nothing")
   })

@@ -2,7 +2,7 @@ import { minutes, type Micros } from "../base/time.ts"
 import type { ObjectMeta } from "../api/meta.ts"
 import { emptyRecent, keep, recall, type Recent } from "./recent.ts"
 
-/** What an event is about. */
+/** A reference to the object that an Event concerns. */
 export interface Involved {
   readonly apiVersion: string
   readonly kind: string
@@ -10,11 +10,11 @@ export interface Involved {
   readonly namespace?: string
   readonly uid?: string
   readonly resourceVersion?: string
-  /** The part of the object that is meant: a container of a Pod. */
+  /** The part of the object concerned, such as a Pod's container. */
   readonly fieldPath?: string
 }
 
-/** An object as events name it, at the revision that was seen. */
+/** Builds an Event's reference to an object, at its observed resourceVersion. */
 export function involving(
   { apiVersion, kind }: Pick<Involved, "apiVersion" | "kind">,
   { name, namespace = "", uid = "", resourceVersion }: ObjectMeta,
@@ -29,16 +29,18 @@ export interface EventDraft {
   readonly message: string
 }
 
-/** What a recorder remembers of what it said, to say it shorter the next time. */
+/** A recorder's caches for deduplicating, aggregating and rate-limiting Events. */
 export interface Correlation {
   readonly known: Recent<Observed>
-  /** Of a reason on an object: the different messages of late, and when the last one was heard. */
+  /** Per object and reason: the recent distinct messages, and the time of the last one. */
   readonly similar: Recent<{ readonly last: Micros; readonly messages: readonly string[] }>
-  /** Of an object and a type: how many events were left to be told about it at a time. */
+  /** Per object and event type: the spam filter's tokens at a given time. */
   readonly spam: Recent<readonly [tokens: number, at: Micros]>
 }
 
-/** An event as it stands now: `count` above one where it was told before under that name. */
+/**
+ * An Event's name, count and first timestamp. A `count` above one means that it was recorded before under this name.
+ */
 export interface Observed {
   readonly name: string
   readonly count: number
@@ -54,7 +56,7 @@ const similarMax = 10
 const similarWithin = minutes(10)
 const spamBurst = 25
 const spamRefill = minutes(5)
-/** Each of client-go's caches. */
+/** The size of each of client-go's caches. */
 const remembered = 4_096
 
 export const emptyCorrelation = (): Correlation => ({
@@ -64,9 +66,10 @@ export const emptyCorrelation = (): Correlation => ({
 })
 
 /**
- * client-go's correlation: the same event again raises the count of the first; from the tenth message of one reason on one
- * object, with no pause of more than ten minutes, one event "(combined from similar events)" stands for all; and after a burst of
- * 25 only one event of that type in five minutes is told about an object. Undefined where nothing is to be told. `name` gives a new event's name.
+ * client-go's event correlator. A repeated event increments the count of the first. From the tenth distinct message for
+ * one reason and object, with no gap over ten minutes, events merge into one "(combined from similar events)". After a
+ * burst of 25, an object gets one event of each type every five minutes.
+ * Returns undefined if the event is suppressed. `name` generates the name of a new Event.
  */
 export function correlate(
   { known, similar, spam }: Correlation,
@@ -94,7 +97,7 @@ function isCombined(similar: Correlation["similar"], key: string, message: strin
   const before = had && now - had.last <= similarWithin ? had.messages : []
   const messages = before.includes(message) ? before : [...before, message]
   const many = messages.length >= similarMax
-  // Upstream drops any of them; we drop the oldest.
+  // Upstream drops an arbitrary message; we drop the oldest.
   keep(similar, key, Object.freeze({ last: now, messages: Object.freeze(many ? messages.slice(1) : messages) }))
   return many
 }

@@ -1,8 +1,8 @@
 import type { Context } from "../sim/types.ts"
 
 /**
- * A name for an Event: that of the object which it is about, and its nanosecond, so that Events of one object are listed as they came. The clock
- * here knows microseconds; the rest is drawn. Upstream: record's GenerateEventName.
+ * Names an Event after its object and the time in nanoseconds, so an object's Events sort chronologically. The
+ * simulated clock has microseconds, so the rest is random. Upstream: record's GenerateEventName.
  */
 export function eventName(context: Context, about: string): string {
   const nanos = BigInt(context.epochMicros + context.now) * 1_000n + BigInt(context.draw("event name", 1_000))

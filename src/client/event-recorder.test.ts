@@ -51,7 +51,7 @@ function say(world: FollowerWorld, message: string, more: Partial<EventDraft["in
   world.tell({ type: "say", draft } as Say)
 }
 
-/** Names end in sixteen digits of chance. */
+/** Masks the sixteen hex digits at the end of a name, which are partly random. */
 const masked = (text: string): string => text.replace(/\.[0-9a-f]{16}/, ".*")
 const writesOf = ({ asked }: FollowerWorld): string[] =>
   asked.map(({ request: { method, path, body } }) => {
@@ -60,7 +60,7 @@ const writesOf = ({ asked }: FollowerWorld): string[] =>
   })
 
 describe("an event recorder", () => {
-  it("writes a core/v1 Event beside the object, or into default where the object has no namespace", () => {
+  it("writes a core/v1 Event in the object's namespace, or in default if it has none", () => {
     const world = worldOf({ status: 201 })
     say(world, "Container started")
     world.run(seconds(1))
@@ -97,7 +97,7 @@ describe("an event recorder", () => {
     expect(writesOf(ofNode)).toEqual(["POST /api/v1/namespaces/default/events Starting kubelet. x1"])
   })
 
-  it("writes one event after the other, and raises the count of what it said before", () => {
+  it("writes events one at a time, and increments the count of a repeated one", () => {
     const world = worldOf({ status: 201 })
     for (const message of ["one", "two", "one", "one"]) say(world, message)
     world.run(seconds(1))
@@ -108,11 +108,11 @@ describe("an event recorder", () => {
       "PATCH /api/v1/namespaces/shop/events/web.* one x3",
     ])
     const [{ at: first } = { at: 0 }, { at: second } = { at: 0 }] = world.asked
-    // An answer lies between them.
+    // The second write waits for the first response.
     expect(second - first).toBeGreaterThan(400)
   })
 
-  it("writes an event anew that the server has forgotten, and drops what the server refuses", () => {
+  it("recreates an event that the server no longer has, and drops one that it rejects", () => {
     const forgotten = worldOf({ status: 201 }, { status: 404 }, { status: 201 })
     for (const message of ["one", "one"]) say(forgotten, message)
     forgotten.run(seconds(1))
@@ -130,7 +130,7 @@ describe("an event recorder", () => {
     ])
   })
 
-  it("keeps what it has to say while the server is away, in order; after a dozen tries it gives that one event up", () => {
+  it("queues events in order while the server is down, and drops one after twelve attempts", () => {
     const world = worldOf({ status: 201 })
     world.fault("process/stop", "kube-apiserver")
     for (const message of ["one", "two"]) say(world, message)

@@ -10,18 +10,18 @@ import { correlate, emptyCorrelation, type Correlated, type Correlation, type Ev
 import { eventName } from "./event-name.ts"
 
 /**
- * Writes Events (core/v1), one after the other as client-go's recorder does: what cannot be delivered now is tried again for about
- * two minutes while the next ones wait, and of those at most a thousand.
+ * Writes core/v1 Events one at a time, like client-go's recorder. An undeliverable Event is retried for about two
+ * minutes, while up to a thousand others wait.
  */
 export interface Recorder {
   readonly component: string
   readonly host: string
   readonly asker: Asker
   readonly correlation: Correlation
-  /** Events that wait for their turn, by number. */
+  /** Queued events, by sequence number. */
   readonly waiting: Table<number, Waiting>
   next: number
-  /** The event that is being told, and how often it was tried. */
+  /** The event being sent, and its number of attempts. */
   sending: (Correlated & { readonly at: string; readonly tries: number }) | undefined
 }
 
@@ -56,7 +56,7 @@ export const isRecorderTag = (tag: unknown): tag is RecorderTag =>
   typeof tag === "object" && tag !== null && "recorder" in tag
 export const isRecorderTimer = (body: Body): body is RecorderTimer => body.type === "recorder/again"
 
-/** Writes an event, or raises the count of the one that says the same, as soon as those before it are written. */
+/** Queues an event. If an identical one exists, its count is incremented instead. */
 export function record(context: Context, net: Sockets, client: ApiClient, self: Recorder, draft: EventDraft): void {
   if (self.waiting.size >= waitingMax) return
   const at = formatTime(instantAt(context.epochMicros as Instant, context.now))
@@ -64,7 +64,7 @@ export function record(context: Context, net: Sockets, client: ApiClient, self: 
   tellNext(context, net, client, self)
 }
 
-/** An answer to a write of this recorder: an event that has expired since is written anew; what the server refuses is dropped. */
+/** Handles the reply to a write. An Event that has expired is recreated, and one that the server rejects is dropped. */
 export function hearRecorder(context: Context, net: Sockets, client: ApiClient, self: Recorder, heard: Heard): void {
   const { sending } = self
   if (!sending) return
@@ -72,7 +72,7 @@ export function hearRecorder(context: Context, net: Sockets, client: ApiClient, 
     if (heard.response.status === 404 && sending.observed.count > 1) return create(context, net, client, self)
   } else if (sending.tries < triesMax) {
     self.sending = Object.freeze({ ...sending, tries: sending.tries + 1 })
-    // The first wait is drawn, so that those who lost the same server do not come back together.
+    // The first delay is random, so that clients of the same failed server do not all retry at once.
     const wait = sending.tries === 1 ? 1 + context.draw("event retry", retryAfter) : retryAfter
     const timer: RecorderTimer = { type: "recorder/again", recorder: self.component }
     return context.timer(`recorder/${self.component}`, (context.now + wait) as Micros, timer)
@@ -81,7 +81,7 @@ export function hearRecorder(context: Context, net: Sockets, client: ApiClient, 
   tellNext(context, net, client, self)
 }
 
-/** Time to try again. */
+/** Retries the current event. */
 export function recorderTurn(context: Context, net: Sockets, client: ApiClient, self: Recorder): void {
   if (self.sending) tell(context, net, client, self)
 }

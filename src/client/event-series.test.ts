@@ -53,8 +53,8 @@ const writesOf = ({ asked }: FollowerWorld): string[] =>
       `${method} x${(body as { readonly series?: { readonly count: number } }).series?.count ?? 1}`,
   )
 
-describe("a recorder of series", () => {
-  it("makes an event, and a series of it when the same is said of the same revision", () => {
+describe("an event series recorder", () => {
+  it("turns an event into a series when it repeats for the same resourceVersion", () => {
     const world = worldOf({ status: 201 })
     say(world, "7")
     world.run(seconds(1))
@@ -64,14 +64,14 @@ describe("a recorder of series", () => {
     expect(writesOf(world)).toEqual(["POST x1", "PATCH x2", "POST x1"])
   })
 
-  it("waits for the event to be made before it calls it a series", () => {
+  it("waits for the event to be created before patching its series", () => {
     const world = worldOf({ status: 201 })
     for (let i = 0; i < 3; i++) say(world, "7")
     world.run(seconds(1))
     expect(writesOf(world)).toEqual(["POST x1", "PATCH x3"])
   })
 
-  it("begins anew what the server does not have, and what was quiet for six minutes", () => {
+  it("starts a new event after a 404, or after six minutes without repeats", () => {
     const world = worldOf({ status: 404 }, { status: 201 }, { status: 201 })
     say(world, "7")
     world.run(seconds(1))

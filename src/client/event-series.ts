@@ -9,7 +9,7 @@ import type { Context } from "../sim/types.ts"
 import { ask, type ApiClient, type Asker, type Heard } from "./api-client.ts"
 import { eventName } from "./event-name.ts"
 
-/** An event to be told: what it is about, what was done and why. */
+/** An Event to record: its object, the action taken and the reason. */
 export interface SeriesDraft {
   readonly regarding: ApiObject
   readonly type: "Normal" | "Warning"
@@ -19,10 +19,11 @@ export interface SeriesDraft {
 }
 
 /**
- * Writes Events of events.k8s.io/v1, as client-go's newer recorder does: the same event about the same revision of an object becomes
- * a series, whatever its note says. A series is written when it begins and then each 30 minutes at most; upstream also writes its last
- * count six minutes after it ended. An event that goes on while it is still being made becomes a series when it is made: upstream may
- * be too early, and makes it then.
+ * Writes events.k8s.io/v1 Events, like client-go's newer recorder. Repeats of an event for the same resourceVersion of
+ * an object become a series, even if the note differs. A series is written when it starts, then at most every 30
+ * minutes.
+ * Unlike upstream, we do not write the final count six minutes after a series ends. If an event repeats while it is
+ * being created, we patch it after the create succeeds; upstream may patch too early, and then creates it.
  */
 export interface SeriesRecorder {
   readonly controller: string
@@ -59,7 +60,7 @@ export const seriesRecorder = (controller: string, instance: string, asker: Aske
 export const isSeriesTag = (tag: unknown): tag is SeriesTag =>
   typeof tag === "object" && tag !== null && "series" in tag
 
-/** Writes an event, or counts it to the series that it continues. */
+/** Creates an Event, or adds it to an existing series. */
 export function recordSeries(
   context: Context,
   net: Sockets,
@@ -78,7 +79,7 @@ export function recordSeries(
     patch(context, net, client, self, key, next)
 }
 
-/** An answer to a write of this recorder: what the server does not have is begun anew the next time. */
+/** Handles the reply to a write. After a failure, the next occurrence creates a new Event. */
 export function hearSeries(
   context: Context,
   net: Sockets,

@@ -6,12 +6,12 @@ import { structured } from "../config/klog.ts"
 import type { HttpRequest, HttpResponse } from "../net/http.ts"
 
 export interface RequestFailure {
-  /** The name of the asker. */
+  /** The name of the requester. */
   readonly asker: string
   readonly method: HttpRequest["method"]
   /** The network's error, or the server's message. */
   readonly message: string
-  /** For a network error: the URL that was asked for. */
+  /** For a network error: the request URL. */
   readonly url?: string
 }
 

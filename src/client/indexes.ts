@@ -1,13 +1,15 @@
 import { prefixEnd, type Table } from "../base/table.ts"
 import { controllerOf, keyOf, type ApiObject } from "../api/meta.ts"
 
-/** What a cache can be asked by, besides names. States keep the name of an index; its rule is here. */
+/**
+ * The name of a secondary index on an informer cache. Actor state stores only the name; the index functions are below.
+ */
 export type IndexName = keyof typeof rules
 
 const rules = {
   /** By the uid of each owner. */
   owner: ({ metadata }: ApiObject): readonly string[] => metadata.ownerReferences?.map(({ uid }) => uid) ?? [],
-  /** Those that no controller manages, by namespace. */
+  /** Objects without a controller, by namespace. */
   unmanaged: (object: ApiObject): readonly string[] => (controllerOf(object) ? [] : [object.metadata.namespace ?? ""]),
   /** Pods by the node that they are bound to. */
   node: (object: ApiObject): readonly string[] => {
@@ -16,7 +18,7 @@ const rules = {
   },
 }
 
-/** All indexes of a cache in one table: the name of the index, the value, the object's key. */
+/** All indexes of a cache in one table, keyed by index name, indexed value and object key. */
 export type Indexed = Table<string, ApiObject>
 
 const separator = "\n"

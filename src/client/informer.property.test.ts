@@ -9,7 +9,7 @@ interface Write {
   readonly name: string
 }
 
-/** An outage cuts the follower off while others write, for longer than a server may remember. */
+/** An outage partitions the informer during writes, for longer than the server may keep its history. */
 type Step =
   | Write
   | { readonly type: "outage"; readonly writes: readonly Write[] }
@@ -53,7 +53,7 @@ const steps = fc.array(
   { maxLength: 30 },
 )
 
-/** A server that keeps what was for long, or one that forgets soon: what was missed for some seconds is gone from its watch cache, and from the store. */
+/** The default server, or one with a short history, where changes leave the watch cache and etcd within seconds. */
 const configs = fc.constantFrom(
   {},
   { historyMicros: 1_000_000, historyMin: 2, historyMax: 4, bookmarkMicros: 10_000_000, compactionMicros: 15_000_000 },
@@ -92,7 +92,7 @@ const revisionOf = (object: ApiObject | undefined): string =>
   object ? `${object.metadata.uid}@${object.metadata.resourceVersion}` : "absent"
 
 describe("an informer", () => {
-  it("holds what the server holds when all is quiet, and its changes lead there one by one, whatever broke meanwhile", () => {
+  it("converges to the server's state through an unbroken sequence of changes, under any faults", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 2 ** 31 - 1 }), configs, steps, (seed, config, list) => {
         const follower = new FollowerWorld({ seed, config })
@@ -104,7 +104,7 @@ describe("an informer", () => {
         follower.run(seconds(1))
         const held = new Map<string, ApiObject>()
         for (const { key, before, object } of follower.state.changes.values()) {
-          // Each change begins where the one before it ended: none is lost, none comes twice.
+          // Each change starts from the previous one's result, so none is lost or duplicated.
           expect(revisionOf(before)).toBe(revisionOf(held.get(key)))
           expect(revisionOf(object)).not.toBe(revisionOf(before))
           if (object && before && before.metadata.uid === object.metadata.uid)

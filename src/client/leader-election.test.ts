@@ -5,7 +5,7 @@ import type { Election } from "./leader-election.ts"
 
 const hide = /^(?!.*(kube-controller-manager|kube-scheduler)[^/]*$)|namespaces| events /
 
-/** A control plane, and a spare host on which the same part stands for election too. */
+/** A control plane, plus a spare host that runs a second replica of the component. */
 function rivals(part: string, seed = 1): ClusterScript {
   const script = new ClusterScript(
     { nodes: 0, without: part === "kube-scheduler" ? ["controllers"] : ["scheduler"] },
@@ -15,7 +15,7 @@ function rivals(part: string, seed = 1): ClusterScript {
   return script
 }
 
-/** Who believes to lead, of those whose process is not frozen. */
+/** The hosts on which the component is running and considers itself the leader. */
 function leaders(script: ClusterScript, part: string): readonly string[] {
   return ["control-plane", "spare"].filter(
     (host) =>
@@ -24,7 +24,7 @@ function leaders(script: ClusterScript, part: string): readonly string[] {
   )
 }
 
-/** Plays on in steps of 100 ms; the most who believed to lead at a time. */
+/** Runs in steps of 100 ms, and returns the highest number of simultaneous leaders. */
 function mostAtOnce(script: ClusterScript, part: string, forSeconds: number): number {
   let most = 0
   for (let i = 0; i < forSeconds * 10; i++) {
@@ -35,7 +35,7 @@ function mostAtOnce(script: ClusterScript, part: string, forSeconds: number): nu
 }
 
 describe("two candidates", () => {
-  it("have one leader, and when its machine dies the other after it has seen the lease unchanged for 15 s", () => {
+  it("elect one leader, and fail over once the Lease has been unchanged for 15 s", () => {
     const script = rivals("kube-controller-manager")
     expect(script.play("run 60s")).toBe("")
     expect(leaders(script, "kube-controller-manager")).toEqual(["control-plane"])
@@ -47,7 +47,7 @@ describe("two candidates", () => {
     expect(seconds).toBeLessThan(20)
   })
 
-  it("take over at once where the leader gives the lease back on its way out", () => {
+  it("fail over immediately when the leader releases the Lease on shutdown", () => {
     const script = rivals("kube-scheduler")
     expect(script.play("stop kube-scheduler on control-plane\nrun 10s")).toMatchInlineSnapshot(`
       "  30.0  kube-scheduler     update leases kube-scheduler: holder nobody
@@ -56,11 +56,11 @@ describe("two candidates", () => {
     expect(script.runs("control-plane", "kube-scheduler")).toBe(false)
   })
 
-  it("never both believe to lead while one is cut off, and the one that was cut off ends after 12 s", () => {
+  it("never both lead during a partition, and the partitioned leader exits after 12 s", () => {
     for (const seed of [1, 2, 3]) {
       const script = rivals("kube-controller-manager", seed)
       const [leader] = leaders(script, "kube-controller-manager")
-      // Both hosts need the network here: the leader is moved to the one that can be cut off from the API server.
+      // Move leadership to the spare host, the only one that can be partitioned from the API server.
       if (leader === "control-plane")
         script.play(
           "stop kube-controller-manager on control-plane\nrun 25s\nstart kube-controller-manager on control-plane\nrun 5s",
@@ -77,7 +77,7 @@ describe("two candidates", () => {
     }
   })
 
-  it("do not both lead when the leader was frozen for long: it finds out as it thaws, and ends", () => {
+  it("do not both lead after the leader hangs: it exits as soon as it resumes", () => {
     const script = rivals("kube-controller-manager")
     script.play("hang kube-controller-manager on control-plane\nrun 40s")
     expect(leaders(script, "kube-controller-manager")).toContain("spare")
@@ -85,7 +85,7 @@ describe("two candidates", () => {
     expect(leaders(script, "kube-controller-manager")).toEqual(["spare"])
   })
 
-  it("count a renewal from when it was asked for, as those who wait count from when it was written", () => {
+  it("count a renewal from when it was sent, not from when the response arrived", () => {
     const script = rivals("kube-controller-manager")
     const self = (): Election =>
       script.state<{ readonly election: Election }>("control-plane", "kube-controller-manager").election
@@ -97,7 +97,7 @@ describe("two candidates", () => {
     expect(self().state).toBe("leader")
   })
 
-  it("keep their leader through a short absence of the API server, and none through a long one", () => {
+  it("keep their leader through a short API server outage, but not a long one", () => {
     const script = rivals("kube-controller-manager")
     const before = script.state<{ readonly election: Election }>("control-plane", "kube-controller-manager").election
       .identity

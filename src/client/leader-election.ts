@@ -8,9 +8,9 @@ import { ask, type ApiClient, type Asker, type Heard } from "./api-client.ts"
 import { defaultElection, jitterFactor, type ElectionSettings } from "../config/leader-election.ts"
 
 /**
- * One candidate for a Lease, by client-go's rules: 15 s of lease, renewed every 2 s; a leader whose next renewal fails for 10 s gives
- * up. A candidate trusts no other clock: it takes the lease when it has itself seen it unchanged for its whole duration. So leaders do
- * not overlap as long as 12 s are less than 15, and processes are not frozen meanwhile.
+ * One candidate in a leader election, following client-go. The Lease lasts 15 s and is renewed every 2 s. A leader
+ * steps down if a renewal fails for 10 s. A candidate trusts only its own clock: it takes the Lease after seeing it
+ * unchanged for the full duration. Since 12 s is less than 15 s, leaders overlap only if a process is frozen.
  */
 export interface Election {
   readonly component: string
@@ -21,13 +21,16 @@ export interface Election {
   /** The Lease as it was last read or written, and when its record was last seen to change. */
   lease: ApiObject | undefined
   observedAt: Micros
-  /** The answer that showed it, and what began the turns of this candidate. */
+  /** The response that showed that change, and the event that started this candidate's retry loop. */
   observedBy: EventId
   began: EventId
-  /** When the call under way was sent, and when the one that got or renewed the lease last was: the answer may have come late. */
+  /**
+   * When the current request was sent, and when the last successful acquire or renew was sent. Send times are used
+   * because a response may be delayed.
+   */
   askedAt: Micros
   renewedAt: Micros
-  /** Whether a call is under way. */
+  /** Whether a request is in flight. */
   busy: boolean
 }
 
@@ -46,7 +49,7 @@ interface LeaseSpec {
   readonly renewTime?: string
 }
 
-/** Assumed for a Lease that states none. */
+/** The default for a Lease that does not specify a duration. */
 export const leaseDurationSeconds = 15
 const leasesIn = (namespace: string): string => `/apis/coordination.k8s.io/v1/namespaces/${namespace}/leases`
 
@@ -70,7 +73,7 @@ export const election = (
   busy: false,
 })
 
-/** Stands for election. */
+/** Starts trying to acquire the Lease. */
 export function campaign(context: Context, net: Sockets, client: ApiClient, self: Election): void {
   self.state = "candidate"
   self.began = context.cause
@@ -82,7 +85,7 @@ export const isElectionBody = (body: Body): boolean =>
 export const isElectionTag = (tag: unknown): tag is ElectionTag =>
   typeof tag === "object" && tag !== null && "election" in tag
 
-/** A timer of the election. */
+/** Handles the retry timer or the renew deadline. */
 export function electionTurn(context: Context, net: Sockets, client: ApiClient, self: Election, body: Body): Verdict {
   if (body.type === "election/deadline") {
     if (self.state !== "leader") return "none"
@@ -98,7 +101,7 @@ export function electionTurn(context: Context, net: Sockets, client: ApiClient, 
   return "none"
 }
 
-/** An answer to a call of the election. */
+/** Handles the reply to a Lease request. */
 export function hearElection(context: Context, net: Sockets, client: ApiClient, self: Election, heard: Heard): Verdict {
   const { call } = heard.tag as ElectionTag
   if (call === "release") return released(self)
@@ -117,7 +120,8 @@ export function hearElection(context: Context, net: Sockets, client: ApiClient, 
     return "none"
   }
   if (status !== 200 && status !== 201) {
-    // Whether it was written, or by whom, is to be read: at once by a leader that wrote without reading.
+    // The write's outcome is unknown, so the Lease must be read again. A leader, which wrote without reading, does so
+    // immediately.
     if (call !== "renew") return pause(context, self)
     send(context, net, client, self, "get", undefined)
     return "none"
@@ -125,7 +129,10 @@ export function hearElection(context: Context, net: Sockets, client: ApiClient, 
   return held(context, self, body as unknown as ApiObject)
 }
 
-/** The lease is ours, since it was asked for: others count from when it was written, so the answer's delay is not ours to use. */
+/**
+ * Records a successful acquire or renew. The deadline counts from when the request was sent, because other candidates
+ * count from when the Lease was written.
+ */
 function held(context: Context, self: Election, lease: ApiObject): Verdict {
   observe(self, lease, context)
   self.renewedAt = self.askedAt
@@ -133,14 +140,16 @@ function held(context: Context, self: Election, lease: ApiObject): Verdict {
   const deadline = (self.renewedAt + self.settings.retryPeriod + self.settings.renewDeadline) as Micros
   const elected = self.state === "leader" ? "none" : "elected"
   if (elected === "elected") self.began = context.cause
-  // A process that was frozen meanwhile hears of a lease that may be another's by now: a candidate asks again, a leader ends.
+  // After a freeze, the Lease may already belong to another process. A candidate retries, and a leader exits.
   if (elected === "elected" && context.now >= deadline) return "none"
   self.state = "leader"
   context.round("election/deadline", Math.max(context.now + 1, deadline) as Micros, { type: "election/deadline" })
   return elected
 }
 
-/** Gives the lease away on the way out, as the scheduler does; the verdict "released" comes when it is done or failed. */
+/**
+ * Releases the Lease on shutdown, as the scheduler does. The outcome is "released" once the request succeeds or fails.
+ */
 export function release(context: Context, net: Sockets, client: ApiClient, self: Election): Verdict {
   context.cancel("election/turn")
   context.cancel("election/deadline")
@@ -150,7 +159,10 @@ export function release(context: Context, net: Sockets, client: ApiClient, self:
   return "none"
 }
 
-/** The lease is free: because of the last that was heard of its holder, which gave it away or fell silent. */
+/**
+ * Acquires a free Lease. The write is attributed to the last observed change of the Lease: its release or its final
+ * renewal.
+ */
 function takeOver(context: Context, net: Sockets, client: ApiClient, self: Election): void {
   const { holderIdentity = "", leaseDurationSeconds: duration = leaseDurationSeconds } = specOf(self.lease)
   const say =
@@ -170,7 +182,7 @@ function released(self: Election): Verdict {
   return "released"
 }
 
-/** Tries to get or keep the lease: a leader writes without reading first. */
+/** Tries to acquire or renew the Lease. A leader writes without reading first. */
 function attempt(context: Context, net: Sockets, client: ApiClient, self: Election): void {
   if (self.state === "leader" && self.lease) send(context, net, client, self, "renew", self.lease)
   else send(context, net, client, self, "get", undefined)
@@ -246,7 +258,7 @@ function isFree(self: Election, now: Micros): boolean {
 function pause(context: Context, self: Election): Verdict {
   const { retryPeriod } = self.settings
   const jitter = self.state === "leader" ? 0 : context.draw("election", Math.round(retryPeriod * jitterFactor))
-  // Turns are because of what began them, not of the turn before.
+  // Attribute each retry to the event that started the loop, not to the previous retry.
   context.onBehalf(self.began, () =>
     context.round("election/turn", (context.now + retryPeriod + jitter) as Micros, { type: "election/turn" }),
   )

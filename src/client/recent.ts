@@ -1,24 +1,24 @@
 import { Table } from "../base/table.ts"
 
-/** A table that is bounded by forgetting what was not used for longest (client-go's LRU caches). Values must be frozen. */
+/** An LRU cache, like client-go's. Values must be frozen. */
 export interface Recent<V> {
   readonly max: number
   next: number
   readonly entries: Table<string, { readonly place: number; readonly value: V }>
-  /** Places in the order of their last use, to keys. */
+  /** Keys by sequence number, least recently used first. */
   readonly order: Table<number, string>
 }
 
 export const emptyRecent = <V>(max: number): Recent<V> => ({ max, next: 1, entries: new Table(), order: new Table() })
 
-/** The value of that key, which counts as a use. */
+/** Returns a key's value and marks it as recently used. */
 export function recall<V>(recent: Recent<V>, key: string): V | undefined {
   const known = recent.entries.get(key)
   if (known) keep(recent, key, known.value)
   return known?.value
 }
 
-/** Keeps a value, and forgets the one that was not used for longest where there are too many. */
+/** Stores a value, and evicts the least recently used entry if the cache is full. */
 export function keep<V>(recent: Recent<V>, key: string, value: V): void {
   const known = recent.entries.get(key)
   if (known) recent.order.delete(known.place)

@@ -8,7 +8,7 @@ const because = (n: number): EventId => n as EventId
 const at = (n: number): Micros => n as Micros
 
 describe("the work queue", () => {
-  it("gives keys in the order of arrival, each once, with the first four triggers", () => {
+  it("returns keys in FIFO order, each once, with their first four triggers", () => {
     const queue = emptyQueue()
     add(queue, "b", because(1))
     add(queue, "a", because(2))
@@ -18,7 +18,7 @@ describe("the work queue", () => {
     expect(take(queue)).toBeUndefined()
   })
 
-  it("never hands out a key that is being worked on, and gives it again afterwards", () => {
+  it("requeues a key that is added during processing only once it is done", () => {
     const queue = emptyQueue()
     add(queue, "a", because(1))
     take(queue)
@@ -33,7 +33,7 @@ describe("the work queue", () => {
 
   it("backs a failing key off from 5 ms, doubling up to 1,000 s, until it succeeds", () => {
     const queue = emptyQueue()
-    // Minutes apart, so that the bucket over all keys is full each time.
+    // Minutes apart, so that the overall token bucket is full each time.
     const waits = Array.from({ length: 22 }, (_, n) => backOff(queue, "a", minutes(n)) - minutes(n))
     expect(waits.slice(0, 4)).toEqual([millis(5), millis(10), millis(20), millis(40)])
     expect(waits[17]).toBe(millis(5) * 131_072)
@@ -42,7 +42,7 @@ describe("the work queue", () => {
     expect(backOff(queue, "a", minutes(60)) - minutes(60)).toBe(millis(5))
   })
 
-  it("lets a hundred keys fail at once, and ten a second from then on", () => {
+  it("allows a burst of 100 retries, then ten per second", () => {
     const queue = emptyQueue()
     const waits = Array.from({ length: 120 }, (_, n) => backOff(queue, `key-${n}`, at(0)))
     expect(waits.slice(0, 100).every((wait) => wait === millis(5))).toBe(true)
@@ -50,7 +50,7 @@ describe("the work queue", () => {
     expect(waits[119]).toBe(seconds(2))
   })
 
-  it("adds keys at their time; a later word replaces an earlier one", () => {
+  it("adds delayed keys when they are due, using the most recently set time", () => {
     const queue = emptyQueue()
     addLater(queue, "a", at(30), because(1))
     addLater(queue, "b", at(20), because(2))
@@ -68,7 +68,7 @@ describe("the work queue", () => {
     ])
   })
 
-  it("loses no key and runs none twice at a time, whatever happens", () => {
+  it("never loses a key or processes one concurrently with itself", () => {
     const keys = fc.constantFrom("a", "b", "c")
     const step = fc.oneof(
       fc.record({ type: fc.constant("add" as const), key: keys }),

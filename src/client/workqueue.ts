@@ -2,26 +2,26 @@ import { Table } from "../base/table.ts"
 import { millis, seconds, type Micros } from "../base/time.ts"
 import type { EventId } from "../sim/types.ts"
 
-/** Why a key is queued: the events that asked for it. A coalesced key keeps its first four. */
+/** The events that caused a key to be queued. A coalesced key keeps the first four. */
 export type Triggers = readonly EventId[]
 
 const triggersMax = 4
 
 /**
- * Keys to be worked on, each at most once at a time, as client-go's work queue: a key that is added while it is processed comes
- * again afterwards; a key that fails comes back after 5 ms, doubling up to 1,000 s, and not faster than 10 a second over all keys
- * beyond a burst of 100.
+ * A queue of keys like client-go's work queue. A key is never processed concurrently with itself: if added during
+ * processing, it is requeued afterwards. A failed key is retried after 5 ms, doubling up to 1,000 s. Retries across all
+ * keys are limited to 10 per second, with a burst of 100.
  */
 export interface Workqueue {
   next: number
-  /** Order of arrival to key, and back. */
+  /** Queued keys by sequence number. `queued` is the reverse mapping. */
   readonly order: Table<number, string>
   readonly queued: Table<string, { readonly place: number; readonly triggers: Triggers }>
   readonly processing: Table<string, Triggers>
-  /** Added again while they were processed. */
+  /** Keys that were added while being processed. */
   readonly again: Table<string, Triggers>
   readonly failures: Table<string, number>
-  /** Keys to be added later, by key, and in the order of their times. */
+  /** Delayed keys. `due` orders them by time. */
   readonly later: Table<string, { readonly at: Micros; readonly trigger: EventId }>
   readonly due: Table<string, string>
   tokens: number
@@ -46,7 +46,7 @@ export const emptyQueue = (): Workqueue => ({
   tokensAt: 0 as Micros,
 })
 
-/** Adds a key, because of `trigger`. */
+/** Adds a key and records `trigger` as its cause. */
 export function add(queue: Workqueue, key: string, trigger: EventId): void {
   const merged = (had: Triggers | undefined): Triggers =>
     had && (had.length >= triggersMax || had.includes(trigger)) ? had : Object.freeze([...(had ?? []), trigger])
@@ -57,7 +57,7 @@ export function add(queue: Workqueue, key: string, trigger: EventId): void {
   if (!known) queue.order.set(place, key)
 }
 
-/** Takes the key that has waited longest; it is being processed until {@link done}. */
+/** Takes the oldest key. It counts as being processed until {@link done}. */
 export function take(queue: Workqueue): { readonly key: string; readonly triggers: Triggers } | undefined {
   const first = queue.order.first()
   if (!first) return undefined
@@ -69,7 +69,7 @@ export function take(queue: Workqueue): { readonly key: string; readonly trigger
   return { key, triggers }
 }
 
-/** The key is no longer processed; it is queued again where it was added meanwhile. */
+/** Finishes processing a key, and requeues it if it was added in the meantime. */
 export function done(queue: Workqueue, key: string): void {
   queue.processing.delete(key)
   const again = queue.again.get(key)
@@ -78,7 +78,7 @@ export function done(queue: Workqueue, key: string): void {
   for (const trigger of again) add(queue, key, trigger)
 }
 
-/** The key failed: gives when it is to be added again; to be handed to {@link addLater}. */
+/** Records a failure and returns the retry time, to pass to {@link addLater}. */
 export function backOff(queue: Workqueue, key: string, now: Micros): Micros {
   const failures = queue.failures.get(key) ?? 0
   queue.failures.set(key, failures + 1)
@@ -89,10 +89,10 @@ export function backOff(queue: Workqueue, key: string, now: Micros): Micros {
   return (now + Math.max(own, left >= 0 ? 0 : Math.ceil((-left * 1_000_000) / retryQps))) as Micros
 }
 
-/** The key succeeded: its failures are forgotten. */
+/** Resets a key's failure count after a success. */
 export const forget = (queue: Workqueue, key: string): void => void queue.failures.delete(key)
 
-/** Adds the key at `at`, because of `trigger`, instead of when it was to be added before. */
+/** Schedules the key for `at`, replacing any previously scheduled time. */
 export function addLater(queue: Workqueue, key: string, at: Micros, trigger: EventId): void {
   const known = queue.later.get(key)
   if (known?.at !== at) {
@@ -107,7 +107,7 @@ export function addWithin(queue: Workqueue, key: string, at: Micros, trigger: Ev
   if ((queue.later.get(key)?.at ?? Infinity) > at) addLater(queue, key, at, trigger)
 }
 
-/** The key is not to be added later. */
+/** Cancels a delayed add. */
 export function notLater(queue: Workqueue, key: string): void {
   const known = queue.later.get(key)
   if (!known) return
@@ -121,7 +121,7 @@ export function nextDue(queue: Workqueue): Micros | undefined {
   return first && queue.later.get(first[1])?.at
 }
 
-/** Adds the keys whose time has come, because of what set that time. */
+/** Adds the delayed keys that are due, with their original triggers. */
 export function addDue(queue: Workqueue, now: Micros): void {
   for (let first = queue.due.first(); first; first = queue.due.first()) {
     const key = first[1]

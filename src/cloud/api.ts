@@ -3,7 +3,7 @@ import type { Micros } from "../base/time.ts"
 import type { HttpRequest } from "../net/http.ts"
 import type { Context } from "../sim/types.ts"
 
-/** The address of the host that stands for the cloud provider. */
+/** The address of the host that simulates the cloud provider. */
 export const cloudAddress = "10.0.8.50"
 export const cloudApiPort = 443
 /** The `server` of a request to the cloud API. */

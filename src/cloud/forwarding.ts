@@ -3,7 +3,7 @@ import type { Protocol, Rule } from "../net/netfilter.ts"
 import type { Context } from "../sim/types.ts"
 import { addressBlock, healthyTargets, listLoadBalancers, type LoadBalancer, type Target } from "./load-balancer.ts"
 
-/** A packet for a load balancer's address that no listener took gets no answer. */
+/** Packets to a load balancer's address that match no listener are dropped. */
 const dropUnmatched: Rule = { match: { destination: addressBlock }, target: { type: "drop" } }
 
 /** Writes the load balancers into the cloud host's netfilter, where they keep working whichever process stops. */

@@ -1,7 +1,7 @@
 import type { Disk } from "../sim/types.ts"
 import { listRecords, readRecord } from "./records.ts"
 
-/** What the service controller asks for. */
+/** The configuration that the service controller requests. */
 export interface LoadBalancerSpec {
   /** "namespace/name" of its Service. */
   readonly service: string
@@ -29,7 +29,7 @@ export interface LoadBalancer extends LoadBalancerSpec {
 export const loadBalancerCollection = "load-balancers"
 /** Has a record for each check that passes, by {@link checkOf}. */
 export const healthyCollection = "healthy-targets"
-/** The health checker binds this name to hear of changed load balancers. */
+/** The health checker binds this name to be notified of load balancer changes. */
 export const targetsNotice = "notice/load-balancers"
 
 /** Reserved for documentation by RFC 5737. */

@@ -12,7 +12,7 @@ interface StorageState {
 
 type Request<Type extends string> = Extract<StorageRequest, { readonly type: `storage/${Type}` }>
 
-/** There and back, with the microsecond that each host takes to hand a message to its process. */
+/** The round-trip time, including the microsecond that each host takes to deliver a message to its process. */
 const roundTrip = 2 * (storageLatency + 1)
 
 /** The data path of the cloud's disks and file shares. It keeps working while the cloud API is down. */

@@ -13,10 +13,10 @@ export interface CloudVolume {
   readonly id: string
   readonly type: "disk" | "share"
   readonly sizeBytes: number
-  /** Of a disk: its zone, and the one instance that it is attached to. */
+  /** For a disk: its zone, and the one instance that it is attached to. */
   readonly zone?: string
   readonly attachedTo?: string
-  /** The nodes that have it mounted, and how many ever had. */
+  /** The nodes that have it mounted, and the total number of mounts so far. */
   readonly sessions: readonly { readonly host: HostId; readonly session: number }[]
   readonly sessionCount: number
 }

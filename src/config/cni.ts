@@ -12,7 +12,7 @@ export function hasCniConfig(disk: Pick<Disk, "entries">): boolean {
   return false
 }
 
-/** What kindnetd writes for a node with that range of Pod addresses. */
+/** The configuration that kindnetd writes for a node with this Pod CIDR. */
 export function kindnetConfig(podCidr: string): string {
   const ipam = {
     type: "host-local",

@@ -12,7 +12,7 @@ type FieldType = FlagType | "object"
 
 export type FieldTable = ReadonlyMap<string, FieldType>
 
-/** A table from the names of each type, separated by white space. */
+/** Builds a table of field types from a whitespace-separated list of names per type. */
 export const fieldTable = (names: Readonly<Partial<Record<FieldType, string>>>): FieldTable =>
   new Map(
     Object.entries(names).flatMap(([type, list]) =>

@@ -9,7 +9,7 @@ export type FlagType = "bool" | "int" | "float" | "duration" | "string" | "list"
 
 export type FlagTable = ReadonlyMap<string, FlagType>
 
-/** A table from the names of each type, separated by white space. */
+/** Builds a table of flag types from a whitespace-separated list of names per type. */
 export const flagTable = (names: Readonly<Partial<Record<FlagType, string>>>): FlagTable =>
   new Map(
     Object.entries(names).flatMap(([type, list]) =>
@@ -62,7 +62,7 @@ export class Flags {
       .filter((item) => item !== "")
   }
 
-  /** Marks flags as read if they have the value that the simulation behaves by anyway. */
+  /** Marks flags as read if their value matches the simulated behaviour. */
   assume(values: Readonly<Record<string, string>>): void {
     for (const [name, value] of Object.entries(values)) if (this.#values.get(name) === value) this.#read.add(name)
   }

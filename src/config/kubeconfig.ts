@@ -13,12 +13,12 @@ import { readMapping } from "./config-file.ts"
 import { fail, noSuchFile, requireFile, type Startup } from "./startup.ts"
 
 export interface Credentials {
-  /** As it is written, for log lines. */
+  /** The URL as written, for log lines. */
   readonly url: string
   /** "ADDRESS:PORT" */
   readonly server: string
   readonly tls: { readonly serverName: string; readonly authority?: string; readonly certificate?: string }
-  /** Who the certificate or the mounted ServiceAccount token names. The name is empty without either. */
+  /** The user named by the certificate or the mounted ServiceAccount token. The name is empty without either. */
   readonly user: { readonly name: string; readonly groups: readonly string[] }
   readonly token?: string
 }
@@ -99,7 +99,7 @@ export function loadCredentials(startup: Startup, path: string | undefined, pref
   return deepFreeze({ url: `https://${host}:${port}`, server: `${host}:${port}`, tls, user: userOfToken(token) })
 }
 
-/** Where a URL leads, and the name that the server's certificate must have; undefined if it is malformed. */
+/** A URL's endpoint, and the name that the server's certificate must have. Undefined if the URL is malformed. */
 export function addressOf(
   { resolve }: Startup,
   url: string,

@@ -61,7 +61,7 @@ state = '/run/containerd'
 disabled_plugins = []
 `
 
-/** What Docker's package of containerd comes with: Docker Engine does not use the CRI. */
+/** The configuration in Docker's containerd package. Docker Engine does not use the CRI. */
 export const packagedContainerdConfig = 'disabled_plugins = ["cri"]\n'
 
 export const crictlConfigPath = "/etc/crictl.yaml"

@@ -1,4 +1,4 @@
-// What a component uses while it starts: its flags, its files and its log.
+// A component's startup environment: its flags, files and log.
 import { goQuote } from "../api/go-text.ts"
 import { keyPairError, readBundle, type KeyPair } from "../api/x509/pki.ts"
 import type { Instant } from "../base/instant.ts"
@@ -12,7 +12,7 @@ export interface Startup {
   readonly now: Instant
   readonly hostName: string
   readonly address: string
-  /** The address that a machine's name, or localhost, stands for. Any other text is returned as it is. */
+  /** Resolves a machine name or localhost to its address. Any other text is returned unchanged. */
   readonly resolve: (host: string) => string
   /** A file as the process sees it: in a container, through its volume mounts. */
   read(path: string): string | undefined

@@ -34,7 +34,9 @@ export function unitFilesOnDisk({ disk }: Machine, unit: string): readonly UnitF
   return [...byName].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, file]) => file)
 }
 
-/** The same as systemd has loaded them: it reads them once after a boot, and again on `systemctl daemon-reload`. */
+/**
+ * The unit files as systemd has loaded them. It reads them once after a boot, and again on `systemctl daemon-reload`.
+ */
 export function loadedUnitFiles(machine: Machine, unit: string): readonly UnitFile[] {
   const loaded = machine.disk.read(loadedRoot + unit) as Loaded | undefined
   return loaded?.boots === machine.boots ? loaded.files : load(machine, unit)

@@ -15,7 +15,10 @@ import { collect, deliver, type Outbox } from "./watches.ts"
 
 type Response = EtcdResponses[keyof EtcdResponses] | EtcdFailure
 
-/** Does what the log says, in its order; then tells the watchers, all changes in one message each, and answers the clients. */
+/**
+ * Applies committed entries in log order. Then sends each watcher its changes in one message, and responds to the
+ * clients.
+ */
 export function apply(state: MemberState, context: Context, settled: readonly Pending[]): void {
   const outbox: Outbox = new Map()
   const answers = settled.map(({ entry, client, cause }) => {
@@ -47,7 +50,7 @@ function applyOne(state: MemberState, context: Context, proposal: Proposal): Res
     case "lease/grant": {
       const lease = grant(store, proposal.id ?? noLease, proposal.ttlSeconds)
       if (typeof lease === "string") return { error: lease }
-      // Only the leader counts.
+      // Only the leader tracks lease expiry.
       if (state.group.role === "leader") renew(lessor, lease, context.now)
       return { header: headerOf(state), ...lease }
     }

@@ -56,7 +56,7 @@ function bootstrap(state: MemberState, context: Context): void {
   for (const peer of peers) askPeer(state, context, { type: "peer/members" }, { peer, ask: "members" })
 }
 
-/** A peer has described the running cluster, or has not answered. The first description decides. */
+/** Handles a peer's member list, or its failure to respond. The first list received is used. */
 export function onMembersReply(state: MemberState, context: Context, reply: MembersReply | undefined): void {
   if (state.probes === 0) return
   state.probes = reply ? 0 : state.probes - 1

@@ -12,19 +12,19 @@ import {
 } from "./protocol.ts"
 import type { ClientTls } from "../net/tls.ts"
 
-/** A process's client of the store: a plain record in its state. The answers come as deliveries of its own network. */
+/** A process's etcd client, stored as plain data in its state. Responses arrive as network deliveries. */
 export interface EtcdClient {
-  /** Addresses of the members, with a port where it is not 2379, in the order in which they are tried. */
+  /** Member addresses, in the order in which they are tried. The port defaults to 2379. */
   readonly endpoints: readonly string[]
   /** For each endpoint, if the client uses TLS. */
   readonly tls?: readonly ClientTls[]
-  /** Connections that were tried so far; it chooses the endpoint. */
+  /** The number of connection attempts so far, which selects the next endpoint. */
   tried: number
   /** The open connection, or empty. */
   connection: string
 }
 
-/** Why an answer is none: what the store said, or what the network did, in gRPC's words. */
+/** An error from etcd, or a network error with gRPC's message. */
 export type EtcdError = EtcdFailure | { readonly error: string }
 
 export const etcdClient = (endpoints: readonly string[], tls: readonly ClientTls[] = []): EtcdClient => ({
@@ -34,10 +34,13 @@ export const etcdClient = (endpoints: readonly string[], tls: readonly ClientTls
   connection: "",
 })
 
-/** How long an API server waits for an answer, unless its own client gives less time: etcd itself gives up after 7 s. */
+/**
+ * The API server's timeout for etcd requests, unless its own client sets a shorter one. etcd itself times out after 7
+ * s.
+ */
 const answerTimeout = seconds(10)
 
-/** Asks the store; the answer is a "response" or "failed" with `tag`: see {@link answerOf}. */
+/** Sends a request to etcd. The result is a "response" or "failed" delivery with `tag`; see {@link etcdResponseOf}. */
 export function ask(
   context: Context,
   net: Sockets,
@@ -50,8 +53,8 @@ export function ask(
 }
 
 /**
- * Watches the store: one "response" with the head ({@link answerOf}), then "chunk"s ({@link messagesOf}) until "ended" or "failed" or
- * until the caller cancels the handle. After a break the watch is to be opened again, from the last revision that was seen plus one.
+ * Opens a watch. It yields one "response" with the header ({@link etcdResponseOf}), then "chunk"s ({@link messagesOf})
+ * until it ends, fails or is cancelled. After a break, the caller must reopen it from the last revision seen plus one.
  */
 export function watch(
   context: Context,
@@ -64,14 +67,17 @@ export function watch(
   return stream(context, net, connected(context, net, etcd), request, tag, timeout)
 }
 
-/** To be told of every "broken" connection: true where it was the store's. The next question then goes to the next endpoint. */
+/**
+ * Call this for every "broken" connection. Returns true if it was the etcd connection; the next request then uses the
+ * next endpoint.
+ */
 export function lost(etcd: EtcdClient, connection: string): boolean {
   if (etcd.connection !== connection) return false
   etcd.connection = ""
   return true
 }
 
-/** What a "response" or "failed" says. */
+/** Converts a "response" or "failed" delivery to an etcd response or error. */
 export function answerOf<T extends EtcdRequest["type"]>(
   delivery: Extract<Delivery, { type: "response" | "failed" }>,
 ): EtcdResponses[T] | EtcdError {
@@ -80,14 +86,16 @@ export function answerOf<T extends EtcdRequest["type"]>(
   return { error: code === "deadline" ? message : `rpc error: code = Unavailable desc = ${message}` }
 }
 
-/** Whether an answer is an error. */
 export const isError = (answer: object): answer is EtcdError => "error" in answer
 
 /** The messages of a watch's chunk. */
 export const messagesOf = (delivery: Extract<Delivery, { type: "chunk" }>): readonly WatchMessage[] =>
   delivery.items as readonly WatchMessage[]
 
-/** The connection, opened if need be. (gRPC waits one second and more between tries; here each question tries.) */
+/**
+ * Returns the connection, opening it if necessary. gRPC backs off for a second or more between attempts; here every
+ * request attempts to connect.
+ */
 function connected(context: Context, net: Sockets, etcd: EtcdClient): string {
   if (etcd.connection !== "") return etcd.connection
   const index = etcd.tried++ % etcd.endpoints.length

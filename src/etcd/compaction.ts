@@ -4,8 +4,8 @@ import type { MvccState } from "./mvcc.ts"
 import { bytesOfVersion } from "./size.ts"
 
 /**
- * Forgets what only revisions before `revision` show: versions that were replaced by then and tombstones. `revision` itself can still be
- * read, and watched from. Costs O(log revisions) for each revision dropped, whatever remains.
+ * Discards the superseded versions and tombstones that only revisions before `revision` need. `revision` itself can
+ * still be read and watched from. Costs O(log revisions) per dropped revision, regardless of how much remains.
  */
 export function compact(
   state: MvccState,
@@ -36,6 +36,6 @@ function forget(state: MvccState, change: Change, revision: Revision): void {
   else state.deleted.delete(key)
 }
 
-/** Watchers from the compacted revision on see its changes, but not what they replaced, which is gone. */
+/** A watch from the compacted revision sees its changes, but not the previous values, which were discarded. */
 const withoutPrevious = (change: Change): Change =>
   change.previous ? Object.freeze({ ...change, previous: null }) : change

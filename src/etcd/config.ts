@@ -12,7 +12,7 @@ import { peerPort } from "./raft/messages.ts"
 export const etcdVersion = "3.6.8"
 export const storageVersion = "3.6.0"
 
-/** What a member is configured with. */
+/** A member's configuration. */
 export interface EtcdConfig {
   readonly name: string
   /** The URLs that it advertises. */
@@ -20,7 +20,7 @@ export interface EtcdConfig {
   readonly clientUrl: string
   /** The ports that it listens on. */
   readonly ports: readonly number[]
-  /** On the host's disk, and as the process sees it. */
+  /** The data directory's path on the host, and as the process sees it. */
   readonly dataDirectory: string
   readonly shownDirectory: string
   /** Used only if the data directory is empty: the members, or why the flags that list them are wrong. */
@@ -34,7 +34,7 @@ export interface EtcdConfig {
   readonly quotaBytes: number
   /** As with real etcd, freeing space takes `defrag` and `alarm disarm`, and losing the data directory is fatal. */
   readonly administered: boolean
-  /** For the connections that it opens as it starts. */
+  /** TLS settings for the peer connections that it opens at startup. */
   readonly peerTls?: ClientTls
 }
 

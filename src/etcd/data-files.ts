@@ -95,7 +95,7 @@ export function dbFrom(entry: unknown): DbFile | undefined {
   return file ? { ...file, store: storeOf(file.store) } : undefined
 }
 
-/** What `etcdctl snapshot save` writes: the keys and leases, and no membership. */
+/** The contents of an `etcdctl snapshot save` file: keys and leases, but no membership. */
 export const snapshotText = (store: MvccState): string =>
   encode("etcd/snapshot", { ...compactImage(store), allocatedBytes: 0 })
 

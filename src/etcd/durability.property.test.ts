@@ -9,7 +9,7 @@ import type { EtcdRequest, EtcdResponses, WatchMessage } from "./protocol.ts"
 const fsync = millis(1)
 const prefix = { key: "/", rangeEnd: "0" }
 
-/** Writes key `/write/n` and counts in a shared key, in one transaction. */
+/** A transaction that writes `/write/n` and also updates a shared key. */
 const write = (n: number): EtcdRequest => ({
   type: "txn",
   compare: [],
@@ -39,7 +39,7 @@ const step = fc.oneof(
 )
 type Step = typeof step extends fc.Arbitrary<infer T> ? T : never
 
-/** A world in which somebody writes and somebody pulls plugs, and what both saw. */
+/** Runs writes and faults against one member, and records what clients observed. */
 class Story {
   readonly arrivals = new Map<number, Micros>()
   readonly crashes: Micros[] = []
@@ -64,7 +64,7 @@ class Story {
     if (first?.type === "put") this.arrivals.set(first.value as number, at)
   }
 
-  /** Does a step at some microseconds after the one before. */
+  /** Runs a step some microseconds after the previous one. */
   run(step: Step): void {
     const { world } = this
     const after = (micros: number): Micros => (this.#at = Math.max(this.#at, world.world.now) + 1 + micros) as Micros
@@ -100,12 +100,12 @@ class Story {
     return n
   }
 
-  /** Lets the member come up again. */
+  /** Waits for the member to restart. */
   settle(): void {
     this.world.world.run((this.#at + seconds(4)) as Micros)
   }
 
-  /** Watches on from what was seen, as a client does after a break. */
+  /** Reopens the watch after the last revision seen, as a client does after a break. */
   watch(): void {
     this.settle()
     const from = (this.seen() + 1) as Revision
@@ -117,7 +117,7 @@ class Story {
     this.settle()
   }
 
-  /** The changes that watches showed. One watch at a time is looked at: until the next begins. */
+  /** The changes that watches delivered. Each watch counts only up to the start of the next. */
   shown(): Change[] {
     return this.watches.flatMap(({ n, from }, i) => {
       const until = this.watches[i + 1]?.from ?? Infinity
@@ -127,7 +127,7 @@ class Story {
     })
   }
 
-  /** The revision up to which the watches, each going on from the one before, have shown everything. */
+  /** The revision up to which the successive watches have delivered every change. */
   seen(): Revision {
     const last = this.watches.at(-1)
     if (!last) return 1 as Revision
@@ -143,7 +143,7 @@ class Story {
     )
   }
 
-  /** Writes that a crash overtook before any sync could have covered them. */
+  /** Writes followed by a crash before any fsync could have covered them. */
   unsynced(): number[] {
     return [...this.arrivals]
       .filter(([, at]) => this.crashes.some((crash) => at < crash && crash <= at + fsync))
@@ -157,13 +157,13 @@ function tell({ seed, steps }: { seed: number; steps: readonly Step[] }): Story 
   const story = new Story(seed)
   story.watch()
   for (const one of steps) story.run(one)
-  // A client that dialled a host that was down, or waits for one that forgot it, has found out after that.
+  // Long enough for clients to detect connections that a crash has broken.
   story.world.run(90)
   story.watch()
   return story
 }
 
-test("after kills, hangs and crashes every acknowledged write is there, once, and none that was not synced", () => {
+test("after kills, hangs and crashes, every acknowledged write exists once and no unsynced write exists", () => {
   fc.assert(
     fc.property(stories, (told) => {
       const story = tell(told)
@@ -177,12 +177,12 @@ test("after kills, hangs and crashes every acknowledged write is there, once, an
         expect(stored.has(n)).toBe(false)
         expect(acknowledged.has(n)).toBe(false)
       }
-      // Each transaction is there as a whole: the shared key was written as often as there are writes, last by the last one.
+      // Transactions are atomic: the shared key has one version per write, and the value of the last.
       const shared = kvs.find(({ key }) => key === "/shared")
       const inOrder = [...stored.values()].sort((a, b) => a.modRevision - b.modRevision)
       expect(shared?.version ?? 0).toBe(stored.size)
       expect(shared?.value).toBe(inOrder.at(-1)?.value)
-      // What watches showed is what happened: nothing twice, nothing left out, nothing that was lost afterwards.
+      // Watches delivered every write exactly once, and none that was later lost.
       const shown = story.shown()
       expect(shown.filter(isWrite).map(({ kv }) => writeOf(kv))).toEqual(inOrder.map(writeOf))
       expect(shown.filter((change) => !isWrite(change)).length).toBe(stored.size)
@@ -191,7 +191,7 @@ test("after kills, hangs and crashes every acknowledged write is there, once, an
   )
 })
 
-test("a member's history goes on from a checkpoint as if there had been none", () => {
+test("resuming from a checkpoint gives the same history", () => {
   fc.assert(
     fc.property(stories, fc.nat(100), (told, percent) => {
       const whole = tell(told).world.world

@@ -1,4 +1,4 @@
-/** The words of etcd's errors, as its gRPC answers carry them. A function of the store that can fail gives its result or one of these. */
+/** etcd's error messages, as returned over gRPC. MVCC functions that can fail return their result or one of these. */
 export const compactedError = "etcdserver: mvcc: required revision has been compacted"
 export const futureRevisionError = "etcdserver: mvcc: required revision is a future revision"
 export const emptyKeyError = "etcdserver: key is not provided"

@@ -12,7 +12,7 @@ const watchAll: WatchRequest = { type: "watch", ...everything, prevKv: true, pro
 type Answer<T extends keyof EtcdResponses> = EtcdResponses[T]
 
 describe("a member", () => {
-  it("says in every answer who leads, in which term, and how far log and store are", () => {
+  it("includes the leader, term, log index and revision in every response", () => {
     const world = new EtcdWorld()
     expect(world.answer(put("/a", 1))).toMatchObject({
       header: { member: "control-plane", leader: "control-plane", term: 1, index: 2, revision: 2 },
@@ -26,7 +26,7 @@ describe("a member", () => {
     expect(world.answer({ type: "status" })).toMatchObject({ version: "3.6.8" })
   })
 
-  it("lets who asks before there is a leader wait for it", () => {
+  it("queues requests until there is a leader", () => {
     const world = new EtcdWorld({ booted: false })
     const early = [world.ask(put("/a", 1), millis(10)), world.ask(watchAll, millis(11)), world.ask(read, millis(12))]
     world.world.run(millis(90))
@@ -41,7 +41,7 @@ describe("a member", () => {
     expect(memberState(world).early.size).toBe(0)
   })
 
-  it("forgets who gave up before there was a leader", () => {
+  it("drops queued requests that are cancelled before there is a leader", () => {
     const world = new EtcdWorld({ booted: false })
     const n = world.ask(watchAll, millis(10))
     world.world.run(millis(50))
@@ -53,7 +53,7 @@ describe("a member", () => {
     expect(memberState(world).early.size).toBe(0)
   })
 
-  it("begins a new term each time it starts, and keeps of its log what the last snapshot lacks", () => {
+  it("starts a new term on each restart, and truncates its log at the last snapshot", () => {
     const world = new EtcdWorld({ snapshotCount: 5 })
     const status = (): { term: number; index: number } => (world.answer({ type: "status" }) as Answer<"status">).header
     for (const [n, fault] of (["process/kill", "host/restart", "host/restart"] as const).entries()) {
@@ -66,7 +66,7 @@ describe("a member", () => {
     expect(world.answer(read)).toMatchObject({ kvs: [{ key: "/a", value: 49, version: 150 }] })
   })
 
-  it("answers a write one sync after it came, and lets what comes meanwhile share the next one", () => {
+  it("acknowledges a write after one fsync, and batches writes that arrive during it", () => {
     const world = new EtcdWorld({ fsyncMicros: millis(100) })
     const start = world.world.now
     const asked = [0, 10, 20, 30, 120].map((after) =>
@@ -79,7 +79,7 @@ describe("a member", () => {
     expect(answeredAfter).toEqual([102, 202, 202, 202, 302])
   })
 
-  it("gives up on a write after seven seconds, and still does it when the disk comes to it", () => {
+  it("times out a write after seven seconds, but still applies it once it is synced", () => {
     const world = new EtcdWorld({ fsyncMicros: seconds(9) })
     const n = world.ask(put("/a", 1))
     world.run(6.9)
@@ -90,7 +90,7 @@ describe("a member", () => {
     expect(world.answer(read)).toMatchObject({ kvs: [{ key: "/a" }] })
   })
 
-  it("refuses writes when the log is five thousand entries ahead", () => {
+  it("rejects writes when 5,000 entries are pending", () => {
     const world = new EtcdWorld({ fsyncMicros: millis(500) })
     const asked = Array.from({ length: 5_010 }, (_, i) => world.ask(put("/a", i), micros(world.world.now + 10 + i)))
     world.run(3)
@@ -101,7 +101,7 @@ describe("a member", () => {
     expect(world.answer(put("/a", 1))).toMatchObject({ header: { revision: 5_002 } })
   })
 
-  it("refuses all that takes space once there is too little, whatever its size, until enough was deleted", () => {
+  it("rejects every write that needs space once over quota, until enough is deleted", () => {
     const world = new EtcdWorld({ quotaBytes: 10_000 })
     const full = { error: "etcdserver: mvcc: database space exceeded" }
     const text = "x".repeat(2_000)
@@ -110,7 +110,7 @@ describe("a member", () => {
     expect(world.answer(put("/e", text))).toEqual(full)
     expect(world.answer(put("/e", 1))).toEqual(full)
     expect(world.answer({ type: "lease/grant", ttlSeconds: 10 })).toEqual(full)
-    // The alarm alone was written down.
+    // Only the alarm was appended to the log.
     expect(world.answer(read)).toMatchObject({ header: { index: index + 1 }, count: 4 })
     world.fault("process/kill")
     world.run(5)
@@ -124,12 +124,12 @@ describe("a member", () => {
       }),
     ).toMatchObject({ succeeded: true })
     expect(world.answer(put("/e", 1))).toMatchObject({ succeeded: true })
-    // What was replaced takes space, too, as long as it can be read.
+    // Old versions use space too, until they are compacted.
     for (let i = 0; i < 3; i++) world.answer(put("/b", text + i))
     expect(world.answer(put("/f", 1))).toEqual(full)
   })
 
-  it("refuses in etcd's words what is malformed, compacted or yet to come", () => {
+  it("rejects malformed requests and compacted or future revisions with etcd's messages", () => {
     const world = new EtcdWorld()
     for (let i = 0; i < 5; i++) world.answer(put("/a", i))
     const twice = { type: "put", key: "/a", value: 1 } as const
@@ -163,7 +163,7 @@ describe("a member", () => {
 })
 
 describe("a watch", () => {
-  it("gets what it missed, then all changes of one instant in one message, with what they replaced", () => {
+  it("replays missed changes, then batches simultaneous ones, with their previous values", () => {
     const world = new EtcdWorld({ fsyncMicros: millis(100) })
     world.answer(put("/a", 1))
     const n = world.ask({ ...watchAll, startRevision: 2 as Revision })
@@ -188,7 +188,7 @@ describe("a watch", () => {
     ])
   })
 
-  it("from a compacted revision is told so, with the oldest one that is left, and ends", () => {
+  it("from a compacted revision fails with the compact revision, and ends", () => {
     const world = new EtcdWorld()
     for (const value of [1, 2, 3]) world.answer(put("/a", value))
     world.answer({ type: "compact", revision: 3 as Revision })
@@ -210,7 +210,7 @@ describe("a watch", () => {
     ])
   })
 
-  it("from a revision that is yet to come waits for it", () => {
+  it("from a future revision waits for it", () => {
     const world = new EtcdWorld()
     const n = world.ask({ ...watchAll, startRevision: 4 as Revision })
     world.run(2)
@@ -218,7 +218,7 @@ describe("a watch", () => {
     expect(world.messages(n).flatMap(({ events }) => events.map(({ kv }) => kv.modRevision))).toEqual([4])
   })
 
-  it("without prevKv is not told what was replaced", () => {
+  it("without prevKv omits previous values", () => {
     const world = new EtcdWorld()
     const n = world.ask({ type: "watch", ...everything })
     world.run(2)
@@ -229,7 +229,7 @@ describe("a watch", () => {
     ])
   })
 
-  it("is told the revision when it asks, and after ten quiet minutes and up to one more", () => {
+  it("gets a progress notification on request, and after ten to eleven idle minutes", () => {
     const world = new EtcdWorld()
     const n = world.ask(watchAll)
     world.run(2)
@@ -247,7 +247,7 @@ describe("a watch", () => {
     expect(world.messages(n).slice(2)).toMatchObject([{ events: [{ kv: { key: "/a" } }] }])
   })
 
-  it("that its client cancels or whose connection breaks leaves nothing behind", () => {
+  it("is cleaned up when it is cancelled or its connection breaks", () => {
     const world = new EtcdWorld()
     const asked = [world.ask(watchAll), world.ask(watchAll)]
     world.run(2)
@@ -274,7 +274,7 @@ describe("a lease", () => {
   const keys = (world: EtcdWorld): readonly string[] =>
     (world.answer(read) as Answer<"range">).kvs.map(({ key }) => key)
 
-  it("takes its keys with it when it expires, in one revision, at the leader's next look", () => {
+  it("deletes its keys in one revision at the leader's first check after it expires", () => {
     const world = new EtcdWorld()
     world.answer(put("/stays", 1))
     const lease = grant(world, 10)
@@ -300,7 +300,7 @@ describe("a lease", () => {
     expect((gone - 1_000) % millis(500)).toBeLessThan(millis(2))
   })
 
-  it("lives on while it is kept alive, and is lost once it has expired", () => {
+  it("survives while it is kept alive, and cannot be renewed after it expires", () => {
     const world = new EtcdWorld()
     const lease = grant(world, 5)
     world.answer(put("/a", 1, lease))
@@ -330,7 +330,7 @@ describe("a lease", () => {
     })
   })
 
-  it("that has expired is lost, and revoked once, however long the disk takes", () => {
+  it("that has expired cannot be renewed and is revoked once, even with a slow disk", () => {
     const world = new EtcdWorld({ fsyncMicros: seconds(2) })
     const ask = (request: EtcdRequest): unknown => {
       const n = world.ask(request)
@@ -347,7 +347,7 @@ describe("a lease", () => {
     expect(world.answer({ type: "status" })).toMatchObject({ header: { index: 4 } })
   })
 
-  it("of many that expire together is revoked with five hundred at a time", () => {
+  it("is revoked in batches of 500 when many expire together", () => {
     const world = new EtcdWorld()
     const start = world.world.now
     for (let i = 0; i < 700; i++) world.ask({ type: "lease/grant", ttlSeconds: 10 }, micros(start + 1 + i))
@@ -359,7 +359,7 @@ describe("a lease", () => {
     expect(memberState(world).store.leases.size).toBe(0)
   })
 
-  it("starts anew when the member does", () => {
+  it("gets its full TTL again when the member restarts", () => {
     const world = new EtcdWorld()
     const lease = grant(world, 10)
     world.answer(put("/a", 1, lease))

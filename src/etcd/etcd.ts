@@ -48,13 +48,16 @@ type MemberBody =
   | { readonly type: "etcd/campaign" | "etcd/beat" | "etcd/request" | "etcd/leases" | "etcd/purge" | "etcd/removed" }
   | { readonly type: "etcd/fill" | "etcd/lose-disk" }
 
-/** What waits where there is no leader. */
+/** A request that is queued while there is no leader. */
 type Waiting = EtcdRequest | IndexRequest | ForwardRequest
 
-/** Requests that may wait for the first leader. */
+/** The maximum number of requests queued while there is no leader. */
 const earlyMax = 5_000
 
-/** An etcd member: the log on its host's disk, the multi-version store in memory. See {@link configOf} for its settings. */
+/**
+ * An etcd member, with its write-ahead log on the host's disk and its MVCC store in memory. See {@link configOf} for
+ * its settings.
+ */
 export const etcd: Program<MemberState> = { name: "etcd", start, handle }
 
 function start(context: Context, config: Json): MemberState {
@@ -71,10 +74,10 @@ function handle(state: MemberState, body: Body, context: Context): void {
   else context.exit(state.exitCode)
 }
 
-/** Does what waited for what has just happened. */
+/** Runs after every event, and resumes any work that the event has unblocked. */
 function goOn(state: MemberState, context: Context): void {
   const { group, early } = state
-  // The entry of its own term is settled: the member leads, and knows all that was settled before.
+  // The leader has applied an entry of its own term, so it has all previously committed entries and can serve requests.
   if (group.role === "leader" && state.leader === "" && state.appliedTerm === state.term) {
     state.leader = state.id
     state.lessor = promote(state.store, context.now, electionTimeout)
@@ -98,7 +101,7 @@ function goOn(state: MemberState, context: Context): void {
     context.onBehalf(cause, () => serve(state, context, client, request))
 }
 
-/** Tells the cluster the member's name and client URL, until the applied configuration has them. */
+/** Proposes the member's name and client URL, repeating until the applied membership has them. */
 function publish(state: MemberState, context: Context): void {
   const { id, name, config } = state
   const known = memberOf(state.group.membership, id)
@@ -217,7 +220,7 @@ function onClientRequest(state: MemberState, context: Context, client: Handle, r
   else serve(state, context, client, request)
 }
 
-/** What another member said to what it was asked; undefined where nothing came. */
+/** Handles a peer's response. `payload` is undefined if the request failed or was rejected. */
 function onPeerAnswer(state: MemberState, context: Context, tag: PeerTag, payload: unknown): void {
   switch (tag.ask) {
     case "vote":
@@ -240,7 +243,7 @@ function onPeerAnswer(state: MemberState, context: Context, tag: PeerTag, payloa
   }
 }
 
-/** The port is open before there is a leader, but etcd takes up nothing from it until then. */
+/** Queues a request. The port is open before there is a leader, but etcd does not serve requests until then. */
 function queue(state: MemberState, context: Context, client: Handle, request: Waiting): void {
   if (state.early.size >= earlyMax) return answer(state, context, client, { error: "etcdserver: too many requests" })
   state.early.set((state.early.last()?.[0] ?? 0) + 1, Object.freeze({ client, request, cause: context.cause }))
@@ -296,7 +299,7 @@ function serve(state: MemberState, context: Context, client: Handle, request: Wa
 const servesAsLearner = (request: Waiting): boolean =>
   request.type === "status" || (request.type === "range" && request.serializable === true)
 
-/** A lone leader need not ask anybody whether it still leads: what it has applied is linearizable. */
+/** The leader of a single-member cluster needs no quorum check: its applied state is already linearizable. */
 function read(state: MemberState, context: Context, client: Handle, request: Look): void {
   const isLoneLeader = isAlone(state.group) && state.group.role === "leader"
   if (isLoneLeader || (request.type !== "txn" && request.serializable)) look(state, context, client, request)
@@ -320,7 +323,7 @@ function look(state: MemberState, context: Context, client: Handle, request: Loo
   )
 }
 
-/** What only the leader does: it does it, or hears of it. */
+/** Handles a request that only the leader can serve. A follower forwards it. */
 function order(
   state: MemberState,
   context: Context,
@@ -338,7 +341,7 @@ function order(
   }
 }
 
-/** What there is no room for never reaches the log. */
+/** Proposes a write, unless it would exceed the quota. */
 function write(state: MemberState, context: Context, client: Handle | undefined, proposal: Proposal): void {
   const full = whyFull(state.store, state.config, proposal)
   if (!full) return void propose(state, context, proposal, client)
@@ -352,7 +355,7 @@ function write(state: MemberState, context: Context, client: Handle | undefined,
   answer(state, context, client, { error: full })
 }
 
-/** Renews in the leader's memory. A lease that has expired is lost, even if it is not revoked yet. */
+/** Renews a lease in the leader's memory. An expired lease cannot be renewed, even if it is not revoked yet. */
 function keepAlive(
   state: MemberState,
   context: Context,

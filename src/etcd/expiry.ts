@@ -5,11 +5,14 @@ import { expiryTimer } from "./raft/follower.ts"
 import { propose } from "./log.ts"
 import type { MemberState } from "./member.ts"
 
-/** etcd's leader looks every 500 ms, and revokes at most so many leases each time. */
+/** etcd's leader checks for expired leases every 500 ms, and revokes at most `revokedMax` each time. */
 const turnMicros = millis(500)
 const revokedMax = 500
 
-/** Sets the timer for the first turn at which a lease will have expired, on the grid that begins with the process. The other turns would find nothing. */
+/**
+ * Sets the timer for the first check that will find an expired lease, skipping the others. Checks are aligned to the
+ * process's start time.
+ */
 export function armExpiry(state: MemberState, context: Context): void {
   if (state.group.role !== "leader") return
   const next = nextExpiry(state.lessor)
@@ -18,7 +21,7 @@ export function armExpiry(state: MemberState, context: Context): void {
   if (context.armed(expiryTimer) !== turn) context.round(expiryTimer, turn, { type: "etcd/leases" })
 }
 
-/** Proposes to revoke what has expired. The next turn is set when that is in the log for good. */
+/** Proposes revoking the expired leases. The next check is scheduled once the log is synced. */
 export function onExpiryTimer(state: MemberState, context: Context): void {
   for (const id of expired(state.lessor, context.now).slice(0, revokedMax)) {
     if (!propose(state, context, { type: "lease/revoke", id }, undefined)) break

@@ -1,4 +1,4 @@
-// What scenarios do to a running member.
+// Faults that scenarios inject into a running member.
 import { largeFile } from "../shell/large-files.ts"
 import type { Context } from "../sim/types.ts"
 import { dbPath } from "./data-files.ts"

@@ -3,8 +3,8 @@ import { type Change, contains, type KeyRange, type Revision } from "./key-value
 import type { MvccState } from "./mvcc.ts"
 
 /**
- * Every change of a range from revision `from` on, in order: what a watch that starts there has missed. The compacted revision can still
- * be watched from, earlier ones cannot. A revision that is yet to come is no error: the watch waits for it.
+ * Every change in a range from revision `from` on, in order, for a watch that starts there. `from` may be the compacted
+ * revision, but no earlier. A future revision is not an error: the watch waits for it.
  */
 export function changesFrom(
   state: MvccState,

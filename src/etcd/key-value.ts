@@ -1,9 +1,9 @@
 import type { Brand } from "../base/brand.ts"
 import type { Json } from "../base/json.ts"
 
-/** A state of the whole store: rises by one with every transaction that changes something. An empty store is at 1. */
+/** The version of the whole store. It starts at 1 and increases with every transaction that changes something. */
 export type Revision = Brand<number, "Revision">
-/** Names a lease, from 1. */
+/** Lease IDs start at 1. */
 export type LeaseId = Brand<number, "LeaseId">
 
 export const noLease = 0 as LeaseId
@@ -19,8 +19,8 @@ export interface KeyValue {
 }
 
 /**
- * What happened to one key in one revision. A deletion's `kv` has only its key and the revision of the deletion, as in etcd.
- * `previous` is the version that it replaced, null where there was none or where it has been compacted.
+ * A change to one key in one revision. As in etcd, a deletion's `kv` has only the key and the deletion's revision.
+ * `previous` is the replaced version, or null if there was none or it has been compacted.
  */
 export interface Change {
   readonly type: "put" | "delete"
@@ -29,18 +29,18 @@ export interface Change {
 }
 
 /**
- * Which keys are meant: without `rangeEnd` the one `key`; with it `key <= k < rangeEnd`; with {@link everyKeyAfter} every key from
- * `key` on. Keys are ordered by UTF-16 code units, which for ASCII, all that Kubernetes uses, is etcd's order by bytes.
+ * A single `key`, or with `rangeEnd` the keys in `key <= k < rangeEnd`. {@link everyKeyAfter} removes the upper bound.
+ * Keys are ordered by UTF-16 code unit, which matches etcd's byte order for the ASCII keys that Kubernetes uses.
  */
 export interface KeyRange {
   readonly key: string
   readonly rangeEnd?: string
 }
 
-/** The `rangeEnd` that stands for "no end". */
+/** The `rangeEnd` of a range with no upper bound. */
 export const everyKeyAfter = "\0"
 
-/** The first key that no longer belongs to the range, or undefined where there is no end. */
+/** The exclusive upper bound of a range, or undefined if it has none. */
 export function endOf(range: KeyRange): string | undefined {
   if (range.rangeEnd === undefined) return range.key + "\0"
   return range.rangeEnd === everyKeyAfter ? undefined : range.rangeEnd

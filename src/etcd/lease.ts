@@ -2,11 +2,11 @@ import { leaseExistsError, leaseNotFoundError, leaseTtlTooLargeError } from "./e
 import { type LeaseId, noLease } from "./key-value.ts"
 import { beginWrite, commit, deleteRange, keysOf, type Lease, type MvccState } from "./mvcc.ts"
 
-/** etcd's least TTL: one and a half election timeouts of 1 s, rounded up. Shorter ones are raised to it. */
+/** etcd's minimum TTL: 1.5 election timeouts of 1 s, rounded up. Shorter TTLs are raised to it. */
 const ttlSecondsMin = 2
 const ttlSecondsMax = 9_000_000_000
 
-/** Makes a lease; the id `noLease` lets the store choose one. */
+/** Grants a lease. Pass `noLease` to generate its ID. */
 export function grant(
   state: MvccState,
   wanted: LeaseId,
@@ -20,14 +20,14 @@ export function grant(
   return lease
 }
 
-// etcd draws the id from the member's id and its clock; counting is as unique and needs neither.
+// etcd derives the ID from the member ID and the clock. A counter is equally unique and needs neither.
 function freeLease(state: MvccState): LeaseId {
   do state.lastLease = (state.lastLease + 1) as LeaseId
   while (state.leases.has(state.lastLease))
   return state.lastLease
 }
 
-/** Ends a lease and deletes its keys, in one revision. A lease without keys ends without one. */
+/** Revokes a lease and deletes its keys in one revision. A lease without keys creates no revision. */
 export function revoke(state: MvccState, id: LeaseId): undefined | typeof leaseNotFoundError {
   if (!state.leases.delete(id)) return leaseNotFoundError
   const write = beginWrite(state)

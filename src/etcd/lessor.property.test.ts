@@ -35,7 +35,7 @@ test("a lease expires one TTL after it was last renewed, and the earliest expiry
   )
 })
 
-test("a new leader gives every lease its whole TTL again, and an election timeout more", () => {
+test("a new leader resets every lease to its full TTL plus an election timeout", () => {
   const state = emptyMvcc()
   for (const lease of [
     { id: 1, ttlSeconds: 10 },

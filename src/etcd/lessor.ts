@@ -4,9 +4,8 @@ import type { LeaseId } from "./key-value.ts"
 import type { Lease, MvccState } from "./mvcc.ts"
 
 /**
- * When leases expire. Only the leader knows: a renewal is not replicated, and whoever becomes leader gives every lease its whole TTL again.
- * So this is a member's memory, not part of the store, and it is gone when the process ends.
- *
+ * Tracks lease expiry times. Only the leader has them: renewals are not replicated, and a new leader resets every lease
+ * to its full TTL. This is in-memory state outside the MVCC store, and is lost when the process exits.
  * https://etcd.io/docs/v3.6/learning/api/#lease-api
  */
 export interface Lessor {
@@ -17,14 +16,17 @@ export interface Lessor {
 
 export const emptyLessor = (): Lessor => ({ expiryOf: new Table(), expiring: new Table() })
 
-/** The member becomes leader: every lease gets its TTL anew, and `extend` (an election timeout) for the time nobody led. */
+/**
+ * Creates a new leader's lessor. Every lease gets its full TTL, plus `extend` (an election timeout) for the time
+ * without a leader.
+ */
 export function promote(state: MvccState, now: Micros, extend: Micros): Lessor {
   const lessor = emptyLessor()
   for (const lease of state.leases.values()) renew(lessor, lease, plus(now, extend))
   return lessor
 }
 
-/** Counts a lease's TTL from `now`: it was granted or kept alive. */
+/** Restarts a lease's TTL from `now`, after a grant or keep-alive. */
 export function renew(lessor: Lessor, lease: Lease, now: Micros): void {
   forget(lessor, lease.id)
   const at = plus(now, seconds(lease.ttlSeconds))
@@ -32,7 +34,7 @@ export function renew(lessor: Lessor, lease: Lease, now: Micros): void {
   lessor.expiring.set(at, Object.freeze([...(lessor.expiring.get(at) ?? []), lease.id]))
 }
 
-/** A lease has been revoked. */
+/** Stops tracking a lease. */
 export function forget(lessor: Lessor, id: LeaseId): void {
   const at = lessor.expiryOf.get(id)
   if (at === undefined) return
@@ -42,7 +44,7 @@ export function forget(lessor: Lessor, id: LeaseId): void {
   else lessor.expiring.delete(at)
 }
 
-/** The one instant at which the next lease expires, or `never`. */
+/** When the next lease expires, or `never`. */
 export const nextExpiry = (lessor: Lessor): Micros => lessor.expiring.first()?.[0] ?? never
 
 /** The leases that have expired by `now`, the earliest first. They stay until they are revoked. */

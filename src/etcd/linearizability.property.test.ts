@@ -43,7 +43,7 @@ interface Call {
 const machineOf = (peerUrl: string): number => Number(/(\d+):2380$/.exec(peerUrl)?.[1])
 const peerUrlOf = (machine: number): string => `https://10.0.0.${machine}:2380`
 
-/** Plays a story against a cluster that runs `program`. Gives what its clients saw, and its last configuration. */
+/** Runs a fault sequence against a cluster of `program`. Returns the clients' history and the final membership. */
 function play({ seed, fsyncMicros, steps }: Story, program: Program<MemberState>) {
   let membership: Membership = { members: [], removed: [] }
   // The spare machines keep trying to start, with the flags that `member add` would have printed.
@@ -148,7 +148,7 @@ test("reads, writes and swaps are linearizable under crashes, partitions and mem
 })
 
 describe("the check catches a planted bug:", () => {
-  /** etcd, with something done to its state or its input before each event. */
+  /** Wraps etcd to tamper with its state or input before each event. */
   const before = (tamper: (state: MemberState, body: Body) => Body | void): Program<MemberState> => ({
     ...etcd,
     handle: (state, body, context) => etcd.handle(state, tamper(state, body) ?? body, context),

@@ -9,25 +9,26 @@ import type { Proposal } from "./protocol.ts"
 import type { Entry } from "./data-files.ts"
 import { removeEntries, trim, writeDb, writeWal } from "./wal.ts"
 
-/** The disk has made everything durable that was written before the sync began. */
+/** Sent when an fsync completes. Everything written before it started is now durable. */
 export interface LogSynced extends Body {
   readonly type: "etcd/synced"
   readonly written: number
-  /** Which sync it was. */
+  /** The fsync's sequence number. */
   readonly sync: number
 }
 
-/** The earliest proposal may have waited too long. */
+/** Fires when the oldest pending proposal may have timed out. */
 const requestTimer = "request"
 
 /** etcd's request timeout: 5 s and two election timeouts of 1 s. */
 const requestTimeout = seconds(7)
-/** How far the log may run ahead of the store before etcd refuses proposals. */
+/** The number of unapplied entries at which etcd rejects new proposals. */
 const pendingMax = 5_000
 
 /**
- * Puts a proposal into the leader's log. It is answered when it is applied: when a majority has it on its disks, after one fsync, or two where
- * one is running. False where the log is too far ahead; then that is the answer.
+ * Appends a proposal to the leader's log. The client gets its response when the entry is applied, which needs a quorum
+ * to have synced it: one fsync, or two if one is already running. If too many entries are pending, responds with an
+ * error and returns false.
  */
 export function propose(state: MemberState, context: Context, proposal: Proposal, client: Handle | undefined): boolean {
   if (state.pending.size >= pendingMax) {
@@ -41,7 +42,7 @@ export function propose(state: MemberState, context: Context, proposal: Proposal
   return true
 }
 
-/** Writes a new entry, as leader. */
+/** Appends a new entry in the leader's term. */
 export function append(
   state: MemberState,
   context: Context,
@@ -51,13 +52,16 @@ export function append(
   take(state, context, { index: state.last + 1, term: state.term, proposal }, client)
 }
 
-/** Puts an entry at the end of the log. */
+/** Appends an entry to the in-memory log. */
 export function take(state: MemberState, context: Context, entry: Entry, client?: Handle): void {
   state.last = entry.index
   state.pending.set(entry.index, { entry, client, since: context.now, cause: context.cause })
 }
 
-/** Takes back the entries from `index` on: a leader has others. None of them was settled; who proposed one learns that nothing is known of it. */
+/**
+ * Truncates the uncommitted entries from `index` on, which conflict with the leader's log. Their clients get "leader
+ * changed", meaning that the outcome is unknown.
+ */
 export function takeBack(state: MemberState, context: Context, index: number): void {
   for (const { entry, client, cause } of state.pending.values(index)) {
     state.pending.delete(entry.index)
@@ -69,20 +73,24 @@ export function takeBack(state: MemberState, context: Context, index: number): v
   state.synced = Math.min(state.synced, state.last)
 }
 
-/** Has all that was written and is to be written on the disk soon; gives the number of the sync that will have seen to it. */
+/** Schedules an fsync of all pending state, and returns the sequence number of that fsync. */
 export function persist(state: MemberState, context: Context): number {
   if (state.syncing) state.unsynced = true
   else flush(state, context)
   return state.syncs + (state.unsynced ? 1 : 0)
 }
 
-/** Writes what has been proposed, and syncs. What is proposed meanwhile waits for the next sync and shares it. */
+/**
+ * Writes the new entries to the WAL and starts an fsync. Entries proposed in the meantime are batched into the next
+ * one.
+ */
 export function flush(state: MemberState, context: Context): void {
   const { disk } = context
   const unwritten = state.pending.values(state.written + 1)
   const [first] = unwritten
   for (const { entry } of unwritten) state.wal.set(entry.index, entry)
-  // The last snapshot is on the disk: no sync is running. Twice what is written, so that the log shrinks without ever stopping for it.
+  // No fsync is running, so the last snapshot is durable. Trim up to twice as many entries as are written, so the log
+  // shrinks without a pause.
   const through = state.snapshot - (isAlone(state.group) ? 0 : state.config.catchUpEntries)
   trim(state, through, 2 * (state.last - state.written))
   state.written = state.last
@@ -94,14 +102,13 @@ export function flush(state: MemberState, context: Context): void {
   context.onBehalf(first?.cause ?? nothing, () => disk.sync(synced))
 }
 
-/** A sync is done. */
 export function onSynced(state: MemberState, { written, sync }: LogSynced): void {
   state.synced = Math.min(written, state.written)
   state.syncing = false
   state.syncsDone = sync
 }
 
-/** Applies and answers what is settled, as far as it is on the own disk. */
+/** Applies the committed entries that this member has synced, and responds to their clients. */
 export function settle(state: MemberState, context: Context): void {
   const settled = state.pending.values(undefined, Math.min(state.group.commit, state.synced) + 1)
   if (settled.length === 0) return
@@ -109,7 +116,7 @@ export function settle(state: MemberState, context: Context): void {
   apply(state, context, settled)
 }
 
-/** The term in which an entry was written; undefined where the log does not hold it, or no longer. */
+/** An entry's term, or undefined if the entry is not in the log. */
 export function termAt(state: MemberState, index: number): number | undefined {
   if (index === 0) return 0
   if (index === state.applied) return state.appliedTerm
@@ -119,7 +126,7 @@ export function termAt(state: MemberState, index: number): number | undefined {
 export const lastMark = (state: MemberState): Mark =>
   Object.freeze({ index: state.last, term: termAt(state, state.last) ?? 0 })
 
-/** Entries from `index` on, so many at most. */
+/** Up to `max` entries, starting at `index`. */
 export function entriesFrom(state: MemberState, index: number, max: number): readonly Entry[] {
   const found: Entry[] = []
   for (let i = index; i <= state.last && found.length < max; i++) {
@@ -129,7 +136,7 @@ export function entriesFrom(state: MemberState, index: number, max: number): rea
   return found
 }
 
-/** Answers what has waited too long. It stays in the log and is done when its time comes, as in etcd. */
+/** Fails the requests that have timed out. As in etcd, their entries stay in the log and may still be applied. */
 export function onRequestTimer(state: MemberState, context: Context): void {
   let next: Pending | undefined
   for (const pending of state.pending.values()) {

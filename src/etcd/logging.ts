@@ -23,7 +23,7 @@ export function warnRarely(state: MemberState, context: Context, msg: string, fi
   log(state, "warn", msg, fields)
 }
 
-/** Logs why the process ends, which it does at the end of this turn. */
+/** Logs a fatal error. The process exits after the current event. */
 export function fatal(state: MemberState, msg: string, error: string): void {
   log(state, "fatal", msg, { error })
   state.exitCode = 1

@@ -18,30 +18,36 @@ import { type LogLine, noLogLines } from "./log-line.ts"
 import { memberOf } from "./membership.ts"
 import type { WatchIndex } from "./watch-index.ts"
 
-/** An entry of the log that is not applied yet, and whom to answer when it is; nobody where the member itself proposed it. */
+/**
+ * A log entry that is not applied yet, with the client to respond to. `client` is undefined if the member proposed it
+ * itself.
+ */
 export interface Pending {
   readonly entry: Entry
   readonly client: Handle | undefined
   readonly since: Micros
-  /** The request that proposed it: what comes of the entry is because of that, with whichever others it shares an fsync. */
+  /**
+   * The request that proposed the entry. Its effects are attributed to this request, even if it shares an fsync with
+   * others.
+   */
   readonly cause: EventId
 }
 
-/** A watch that is served, on a stream of its own. */
+/** An open watch. Each has its own stream. */
 export interface Watch {
   readonly id: number
   readonly stream: Handle
   readonly keys: KeyRange
-  /** Changes of earlier revisions have been sent, or were not asked for. */
+  /** The first revision to send. */
   readonly from: number
   readonly prevKv: boolean
   /** The period of its progress notifications; 0 for none. */
   readonly progressMicros: Micros
-  /** Whether nothing was sent since the last turn of its progress timer. */
+  /** Whether no changes were sent since its progress timer last fired. */
   readonly quiet: boolean
 }
 
-/** A member's memory. It ends with the process; what must not is on the disk. */
+/** A member's in-memory state, which is lost when the process exits. Durable state is on the disk. */
 export interface MemberState {
   readonly net: Sockets
   readonly name: string
@@ -52,51 +58,51 @@ export interface MemberState {
   readonly walPath: string
   /** The entries that were written and are not trimmed yet. */
   readonly wal: Table<number, Entry>
-  /** Peers that a member without data has asked about the cluster, and still waits for. */
+  /** The number of peers that a member without data has asked for the member list, and is still waiting for. */
   probes: number
   /** When the member next checks that the cluster knows its name and client URL; `never` once it does. */
   publishAt: Micros
-  /** What it presents and trusts when it connects to a peer; undefined without TLS. */
+  /** TLS settings for peer connections, or undefined without TLS. */
   peerTls: ClientTls | undefined
   logLines: readonly LogLine[]
   /** Until when each recurring warning is suppressed. */
   readonly quietUntil: Table<string, Micros>
-  /** Set if the process ends with this turn. */
+  /** Set if the process exits after the current event. */
   exitCode: number | undefined
   store: MvccState
   readonly group: Group
   /** Empty until the member leads. */
   lessor: Lessor
-  /** When this process started: the origin of the grid on which the leader looks for expired leases. */
+  /** When this process started. The leader's lease expiry checks are aligned to it. */
   readonly startedAt: Micros
   term: number
-  /** The ID of the leader, as far as the member knows; empty where it knows none. */
+  /** The leader's ID, or empty if unknown. */
   leader: string
-  /** Entries up to here are applied, are on the disk, were written, and have been given out. */
+  /** The last log index that is applied, synced to disk, written to the WAL, and appended, respectively. */
   applied: number
   synced: number
   written: number
   last: number
-  /** The last entry that it found on its disk when it started: until that is applied again, its store is an old one. */
+  /** The last index found on disk at startup. The store is stale until that entry is applied again. */
   readonly recovered: number
   /** The term of the entry that was applied last. */
   appliedTerm: number
-  /** Syncs that began, and the last that has ended; whether one is running, and whether something was written since. */
+  /** The number of fsyncs started and completed, whether one is running, and whether another is needed after it. */
   syncs: number
   syncsDone: number
   syncing: boolean
   unsynced: boolean
   readonly pending: Table<number, Pending>
-  /** The entry after which the last snapshot was written, and the last entry that was removed from the disk. */
+  /** The index of the last snapshot, and of the last entry trimmed from the WAL. */
   snapshot: number
   trimmed: number
-  /** Requests that came before there was a leader, in order. */
+  /** Requests queued while there is no leader, in arrival order. */
   readonly early: Table<
     number,
     { readonly client: Handle; readonly request: EtcdRequest | IndexRequest | ForwardRequest; readonly cause: EventId }
   >
   readonly watches: Table<number, Watch>
-  /** The watch of each stream, under its connection and number. */
+  /** Watch IDs by connection and stream number. */
   readonly watchOfStream: Table<string, number>
   readonly watchIndex: WatchIndex
   nextWatch: number
@@ -157,7 +163,7 @@ export const headerOf = ({ clusterId, id, leader, term, applied, store }: Member
 export const nameOf = ({ group }: Pick<MemberState, "group">, id: string): string =>
   memberOf(group.membership, id)?.name || id
 
-/** Answers a request; a client that is no longer there is no matter. */
+/** Sends a response, if there is a client. */
 export function answer(
   state: MemberState,
   context: Context,

@@ -1,4 +1,4 @@
-// Who belongs to an etcd cluster. https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
+// The membership of an etcd cluster. https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
 import { sha1 } from "@noble/hashes/legacy.js"
 import { bytesToHex, hexToBytes, utf8ToBytes } from "@noble/hashes/utils.js"
 import { unreachable } from "../base/assert.ts"
@@ -29,7 +29,7 @@ export type MemberChange =
   | { readonly type: "member/promote" | "member/remove"; readonly id: string }
   | { readonly type: "member/update"; readonly id: string; readonly peerUrl: string }
 
-/** A member that has started tells the cluster its name and where it serves clients. */
+/** Publishes a started member's name and client URL. */
 export interface MemberPublish extends Pick<Member, "id" | "name" | "clientUrl"> {
   readonly type: "member/publish"
 }
@@ -72,7 +72,10 @@ export function changed(membership: Membership, change: MemberChange | MemberPub
 const idDigits = 16
 const idOf = (bytes: Uint8Array): string => bytesToHex(sha1(bytes)).slice(0, idDigits).replace(/^0+/, "")
 
-/** As etcd derives it. The salt is the cluster token for a founding member, and the time for one added later. */
+/**
+ * Derives a member ID as etcd does. The salt is the cluster token for a founding member, and the time for one added
+ * later.
+ */
 export const memberId = (peerUrl: string, salt: string): string => idOf(utf8ToBytes(peerUrl + salt))
 
 /** Derived from the founding members, and never changed afterwards. */

@@ -23,7 +23,7 @@ import { type Compare, type Operation, type OperationResult, transact, type Tran
 import { whyInvalid } from "./validation.ts"
 import { addWatcher, removeWatcher, type WatchIndex, watchersOf } from "./watch-index.ts"
 
-/** The store as anybody would first write it: every change that ever was, in one array, replayed for every question. */
+/** A naive reference store: one array of all changes, replayed for every query. */
 class Model {
   changes: Change[] = []
   revision = 1
@@ -122,7 +122,7 @@ class Model {
     return undefined
   }
 
-  /** What a watcher that asks for previous values gets: those that a read of the revision before still finds. */
+  /** The changes that a watch with prevKv receives. Compacted previous values are null. */
   changesFrom(from: number, keys: KeyRange): readonly Change[] {
     const since = this.changes.filter(({ kv }) => kv.modRevision >= from && contains(keys, kv.key))
     return since.map((change) => (change.kv.modRevision <= this.compacted ? { ...change, previous: null } : change))
@@ -152,7 +152,7 @@ const value: fc.Arbitrary<Json> = fc.oneof(
   fc.integer({ min: 0, max: 2 }),
   fc.record({ spec: fc.integer({ min: 0, max: 1 }) }),
 )
-/** A revision, counted back from the current one when it is used: negative ones are in the future. */
+/** A revision as an offset back from the current one. Negative offsets are in the future. */
 const age = fc.integer({ min: -1, max: 25 })
 const lease = fc.integer({ min: 0, max: 4 }) as fc.Arbitrary<LeaseId>
 const flag = fc.boolean()
@@ -227,7 +227,7 @@ const step = fc.oneof(
 )
 type Step = typeof step extends fc.Arbitrary<infer T> ? T : never
 
-/** One store, its model, and those who watch it, driven by the same steps. */
+/** A store, its model and its watchers, driven by the same steps. */
 class Pair {
   store: MvccState = emptyMvcc()
   model = new Model()
@@ -311,7 +311,7 @@ class Pair {
       return
     }
     expect(missed).toEqual(this.model.changesFrom(from, keys))
-    // A watch from a revision that is yet to come is left out: what it skips is the business of whoever pushes.
+    // Ignore watches from a future revision. Skipping earlier changes is the sender's job, not the index's.
     if (from > this.store.revision + 1) return
     addWatcher(this.index, keys, this.watchers.length)
     this.watchers.push({ keys, from, received: [...(missed as readonly Change[])], open: true })
@@ -329,7 +329,7 @@ class Pair {
     return this.model.changes.filter(({ kv }) => kv.modRevision >= from && contains(keys, kv.key))
   }
 
-  /** Nothing remains in memory that no revision shows any more. */
+  /** Checks that nothing compacted remains in memory. */
   checkForgotten(): void {
     const { compacted, log, deleted, live, leases, attached, bytes } = this.store
     const replaced = log.values().flatMap((changes) => changes.flatMap(({ previous }) => previous ?? []))
@@ -367,14 +367,14 @@ class Pair {
   }
 }
 
-/** All that a store holds, for comparison: nothing that another store could still change. */
+/** A snapshot of a store's contents for comparison. It shares nothing mutable with the store. */
 const dump = (state: MvccState): unknown =>
   Object.entries(state).map(([name, field]: [string, unknown]) => [
     name,
     field instanceof Table ? [...field.entries()] : field,
   ])
 
-test("the store answers, remembers, forgets and tells its watchers like a list of all changes", () => {
+test("reads, writes, compaction and watches match a naive model", () => {
   fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 80, size: "max" }), (steps) => {
       const pair = new Pair()

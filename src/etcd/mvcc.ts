@@ -6,11 +6,12 @@ import { type Change, endOf, type KeyRange, type KeyValue, type LeaseId, noLease
 import { bytesOfVersion } from "./size.ts"
 
 /**
- * etcd's multi-version store: every revision since the last compaction can be read and watched. The live versions lie by key, the
- * changes by revision; each change holds the version it replaced, so that an old revision is read by walking back from the live one
- * and compaction drops the log's beginning and nothing else. It is changed in place and cloned in O(1).
- *
- * https://etcd.io/docs/v3.6/learning/data_model/ (etcd keeps a B-tree of keys to revisions in memory and the versions in bbolt.)
+ * etcd's multi-version (MVCC) store. Every revision since the last compaction can be read and watched. Live versions
+ * are indexed by key, and changes by revision. Each change holds the version that it replaced, so an old revision is
+ * read by walking back from the live version, and compaction only drops the start of the log. The store is mutated in
+ * place and cloned in O(1).
+ * etcd itself keeps a B-tree from keys to revisions in memory, and the versions in bbolt.
+ * https://etcd.io/docs/v3.6/learning/data_model/
  */
 export interface MvccState {
   /** The newest revision. */
@@ -19,24 +20,24 @@ export interface MvccState {
   compacted: Revision
   /** The newest version of every key that exists. */
   live: Table<string, KeyValue>
-  /** The revisions, rising, at which a key was deleted, as far as they are later than `compacted`. */
+  /** For each key, the revisions after `compacted` at which it was deleted, in ascending order. */
   deleted: Table<string, readonly Revision[]>
   /** The changes of each revision from `compacted` on, in the order in which the transaction made them. */
   log: Table<number, readonly Change[]>
   leases: Table<LeaseId, Lease>
   /** The keys that are attached to a lease, under {@link attachment}. */
   attached: Table<string, string>
-  /** The greatest lease id that the store has given out by itself. */
+  /** The highest automatically generated lease ID. */
   lastLease: LeaseId
-  /** About what all versions take that can be read: see `quota.ts`. */
+  /** The approximate size of all readable versions. See `quota.ts`. */
   bytes: number
-  /** The most that `bytes` was before a compaction: the database file shrinks only when it is defragmented. */
+  /** The peak of `bytes` before compaction. The database file shrinks only when it is defragmented. */
   allocatedBytes: number
   /** The member that raised the NOSPACE alarm; empty without one. */
   alarm: string
 }
 
-/** A lease as all members know it. When it expires only the leader knows: see {@link Lessor}. */
+/** A lease's replicated state. Only the leader knows its expiry time; see {@link Lessor}. */
 export interface Lease {
   readonly id: LeaseId
   readonly ttlSeconds: number
@@ -56,7 +57,7 @@ export const emptyMvcc = (): MvccState => ({
   alarm: "",
 })
 
-/** The same store, changing independently from here on. O(1). */
+/** Returns an independent copy in O(1). */
 export const cloneMvcc = (state: MvccState): MvccState => ({
   ...state,
   live: state.live.clone(),
@@ -66,7 +67,7 @@ export const cloneMvcc = (state: MvccState): MvccState => ({
   attached: state.attached.clone(),
 })
 
-/** A transaction in the making: its changes become visible to readers of `live` at once, and one revision when it is committed. */
+/** An open write transaction. Its changes appear in `live` immediately, and become one revision on commit. */
 export interface Write {
   readonly revision: Revision
   readonly changes: Change[]
@@ -74,14 +75,14 @@ export interface Write {
 
 export const beginWrite = (state: MvccState): Write => ({ revision: (state.revision + 1) as Revision, changes: [] })
 
-/** Ends a transaction. One without changes makes no revision. */
+/** Commits a transaction. One without changes creates no revision. */
 export function commit(state: MvccState, write: Write): void {
   if (write.changes.length === 0) return
   state.log.set(write.revision, Object.freeze(write.changes))
   state.revision = write.revision
 }
 
-/** Writes one key and gives the version that it replaces. A transaction changes a key at most once. O(log keys). */
+/** Writes one key and returns the previous version. A transaction may change a key at most once. O(log keys). */
 export function put(state: MvccState, write: Write, key: string, value: Json, lease: LeaseId): KeyValue | null {
   assert(!write.changes.some((change) => change.kv.key === key), "a key changes twice in one revision", key)
   const previous = state.live.get(key) ?? null
@@ -100,7 +101,7 @@ export function put(state: MvccState, write: Write, key: string, value: Json, le
   return previous
 }
 
-/** Deletes the keys of a range and gives their last versions, in key order. */
+/** Deletes the keys in a range and returns their last versions, in key order. */
 export function deleteRange(state: MvccState, write: Write, range: KeyRange): KeyValue[] {
   const previous = liveVersions(state, range)
   for (const kv of previous) deleteOne(state, write, kv)
@@ -125,7 +126,7 @@ function liveVersions(state: MvccState, range: KeyRange): KeyValue[] {
 const tombstone = (key: string, modRevision: Revision): KeyValue =>
   Object.freeze({ key, value: null, createRevision: 0 as Revision, modRevision, version: 0, lease: noLease })
 
-/** Where the store notes that a key hangs on a lease: sorted by lease, then by key. */
+/** The key in `attached`, which sorts by lease and then by key. */
 const attachment = (lease: LeaseId, key: string): string => `${lease}\0${key}`
 
 function attach(state: MvccState, key: string, from: LeaseId, to: LeaseId): void {

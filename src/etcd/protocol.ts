@@ -4,13 +4,12 @@ import type { Member, MemberChange, MemberPublish } from "./membership.ts"
 import type { RangeRequest, RangeResult } from "./range.ts"
 import type { TransactionRequest, TransactionResult } from "./transaction.ts"
 
-/** Where a member serves clients. */
+/** The client port. */
 export const etcdPort = 2379
 
 /**
- * What clients and etcd say to each other: etcd's gRPC services KV, Lease, Watch, Cluster and Maintenance. A
- * group of members may answer late, or with one of the {@link GroupError}s; whoever asks must be ready for both, also with one member.
- *
+ * Client requests to etcd's gRPC services: KV, Lease, Watch, Cluster and Maintenance. Clients must handle late
+ * responses and {@link GroupError}s, even with a single member.
  * https://etcd.io/docs/v3.6/dev-guide/api_reference_v3/
  */
 export type EtcdRequest =
@@ -22,56 +21,60 @@ export type EtcdRequest =
   | MaintenanceRequest
   | MemberListRequest
 
-/** Reads are linearizable: they see every write that was answered before they were asked; `serializable` ones may see an older state. */
+/**
+ * Reads are linearizable: they see every write acknowledged before they were sent. `serializable` reads may be stale.
+ */
 export interface ReadRequest extends RangeRequest {
   readonly type: "range"
   readonly serializable?: boolean
 }
 
-/** What changes the store, and so goes through the log. A transaction that only reads does not. */
+/** A request that changes the store, and so goes through the Raft log. Read-only transactions bypass the log. */
 export type Proposal =
   | ({ readonly type: "txn" } & TransactionRequest)
   | { readonly type: "compact"; readonly revision: Revision }
   | { readonly type: "lease/grant"; readonly ttlSeconds: number; readonly id?: LeaseId }
   | { readonly type: "lease/revoke"; readonly id: LeaseId }
-  /** Raises the NOSPACE alarm in the name of a member, or clears it if that is empty. */
+  /** Raises the NOSPACE alarm for a member, or clears it if `member` is empty. */
   | { readonly type: "alarm"; readonly member: string }
   | MemberChange
   | MemberPublish
 
-/** Counts a lease's TTL from now. It goes to the leader's memory alone and not through the log. */
+/** Restarts a lease's TTL. This updates only the leader's memory, not the log. */
 export interface LeaseKeepAliveRequest {
   readonly type: "lease/keepalive"
   readonly id: LeaseId
 }
 
 /**
- * Asks for a stream: its head is {@link Watching} or an error, its chunks are {@link WatchMessage}s. All changes from `startRevision` on
- * (absent: from now on), each once and in order; cancelled by ending the stream.
+ * Opens a watch stream. Its head is {@link Watching} or an error, and its chunks are {@link WatchMessage}s. It delivers
+ * every change from `startRevision` (default: from now) once and in order. End the stream to cancel it.
  */
 export interface WatchRequest extends KeyRange {
   readonly type: "watch"
   readonly startRevision?: Revision
-  /** Gives each change the version that it replaced. */
+  /** Includes the previous version with each change. */
   readonly prevKv?: boolean
   /** Sends the current revision after about ten minutes without a change. */
   readonly progressNotify?: boolean
 }
 
-/** Asks for a {@link WatchMessage} with the current revision on a stream: when it comes, everything up to there has come. */
+/**
+ * Requests a {@link WatchMessage} with the current revision. When it arrives, all earlier changes have been delivered.
+ */
 export interface ProgressRequest {
   readonly type: "progress"
   readonly watch: number
 }
 
-/** Answered by the member itself, also without quorum. */
+/** Served by the receiving member, even without quorum. */
 export type MaintenanceRequest =
   | { readonly type: "status" }
   | { readonly type: "defragment" }
   | { readonly type: "snapshot" }
   | { readonly type: "hash" }
 
-/** Linearizable unless it says otherwise, like a read. */
+/** Linearizable unless `serializable` is set, like a read. */
 export interface MemberListRequest {
   readonly type: "members"
   readonly serializable?: boolean
@@ -83,11 +86,13 @@ export interface MemberList {
   readonly members: readonly Member[]
 }
 
-/** Who answered, and from where in the log. `revision` is the store's after what was asked. */
+/**
+ * Identifies the responding member and its position in the log. `revision` is the store's revision after the request.
+ */
 export interface Header {
   readonly cluster: string
   readonly member: string
-  /** The leader that the member knows, or empty. */
+  /** The leader's ID, or empty if unknown. */
   readonly leader: string
   readonly term: number
   /** The log entry that was last applied. */
@@ -95,7 +100,7 @@ export interface Header {
   readonly revision: Revision
 }
 
-/** The answer to each type of request. */
+/** The response to each type of request. */
 export interface EtcdResponses {
   readonly range: { readonly header: Header } & RangeResult
   readonly txn: { readonly header: Header } & TransactionResult
@@ -103,7 +108,7 @@ export interface EtcdResponses {
   readonly "lease/grant": { readonly header: Header; readonly id: LeaseId; readonly ttlSeconds: number }
   readonly "lease/revoke": { readonly header: Header }
   readonly alarm: { readonly header: Header }
-  /** A TTL of 0 says that there is no such lease, or no longer. */
+  /** A TTL of 0 means that the lease does not exist or has expired. */
   readonly "lease/keepalive": { readonly header: Header; readonly id: LeaseId; readonly ttlSeconds: number }
   readonly watch: Watching
   readonly progress: { readonly header: Header }
@@ -133,13 +138,15 @@ export interface Watching {
   readonly watch: number
 }
 
-/** A piece of a watch: all changes of one instant, or none and the revision up to which there are none. */
+/**
+ * One message of a watch: all changes of one instant. A progress notification has no events, only the current revision.
+ */
 export interface WatchMessage {
   readonly header: Header
   readonly events: readonly Change[]
 }
 
-/** What a member answers for the whole group, in etcd's words. A request that timed out may still be done later. */
+/** etcd's errors about the state of the cluster. A request that timed out may still be applied later. */
 export type GroupError =
   | "etcdserver: no leader"
   | "etcdserver: leader changed"
@@ -160,7 +167,7 @@ export type MemberError =
   | "etcdserver: can only promote a learner member"
   | "etcdserver: can only promote a learner member which is in sync with leader"
 
-/** An answer that is an error. With the compacted error of a watch comes the oldest revision that can be watched from. */
+/** An error response. A watch's compaction error includes the oldest revision that can be watched. */
 export interface EtcdFailure {
   readonly error: StoreError | GroupError | MemberError
   readonly compactRevision?: Revision

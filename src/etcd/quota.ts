@@ -6,9 +6,9 @@ import { bytesOfVersion } from "./size.ts"
 import type { Operation } from "./transaction.ts"
 
 /**
- * etcd's `--quota-backend-bytes`, 2 GiB without it: who would fill the store beyond is refused, an alarm goes off, and from then on only what
- * frees space is done. A quarter of that is the usual here, since all versions lie in the memory of one process, which must outlive it.
- *
+ * The default for `--quota-backend-bytes`. A write that would exceed the quota is rejected and raises an alarm, after
+ * which only requests that free space succeed. etcd's own default is 2 GiB. Ours is a quarter of that, because all
+ * versions are held in one process's memory.
  * https://etcd.io/docs/v3.6/op-guide/maintenance/#space-quota
  */
 export const quotaUsual = 512 * 1024 * 1024
@@ -16,7 +16,7 @@ export const quotaUsual = 512 * 1024 * 1024
 /** What a lease costs, by etcd's own estimate. */
 const leaseBytes = 64
 
-/** What a proposal may add at most; 0 where it only frees. */
+/** The most bytes that a proposal can add, or 0 if it only frees space. */
 function costOf(proposal: Proposal): number {
   if (proposal.type === "lease/grant") return leaseBytes
   if (proposal.type !== "txn") return 0
@@ -28,7 +28,7 @@ function costOf(proposal: Proposal): number {
 /** The size of the database file. */
 export const dbSize = ({ bytes, allocatedBytes }: MvccState): number => Math.max(bytes, allocatedBytes)
 
-/** Why there is no room for a proposal; undefined where there is. Asked before it is written to the log. */
+/** Returns the no-space error if a proposal does not fit. Checked before it is appended to the log. */
 export function whyFull(
   store: MvccState,
   { quotaBytes, administered }: { readonly quotaBytes: number; readonly administered: boolean },

@@ -3,17 +3,23 @@ import { compactedError, futureRevisionError } from "./errors.ts"
 import { type Change, endOf, type KeyRange, type KeyValue, type Revision } from "./key-value.ts"
 import type { MvccState } from "./mvcc.ts"
 
-/** What to read: keys in key order, as they were at `revision` (0 or absent: as they are). A `limit` of 0 or absent is none. */
+/**
+ * Reads keys in key order, as of `revision`. If `revision` is 0 or absent, reads the latest. If `limit` is 0 or absent,
+ * there is no limit.
+ */
 export interface RangeRequest extends KeyRange {
   readonly limit?: number
   readonly revision?: Revision
   /** Leaves the values null. */
   readonly keysOnly?: boolean
-  /** Gives `count` and no keys. */
+  /** Returns only `count`. */
   readonly countOnly?: boolean
 }
 
-/** `count` is the number of keys in the range, whatever the limit; `more` says that the limit cut some off. */
+/**
+ * `count` is the number of keys in the range, regardless of the limit. `more` is true if the limit truncated the
+ * result.
+ */
 export interface RangeResult {
   readonly kvs: readonly KeyValue[]
   readonly count: number
@@ -22,7 +28,7 @@ export interface RangeResult {
 
 export type RangeError = typeof compactedError | typeof futureRevisionError
 
-/** Why a revision cannot be read, or undefined where it can. The compacted revision itself can. */
+/** The error for reading a revision, if any. The compacted revision itself is readable. */
 export function whyUnreadable(state: MvccState, revision: Revision | undefined): RangeError | undefined {
   if (!revision) return undefined
   if (revision > state.revision) return futureRevisionError
@@ -30,8 +36,8 @@ export function whyUnreadable(state: MvccState, revision: Revision | undefined):
 }
 
 /**
- * Reads a range. Point reads are O(log keys); ranges O(log keys + keys in the range), even with a limit, as in etcd, because of `count`;
- * at an old revision each key costs its versions since then in addition.
+ * Reads a range. A point read is O(log keys). A range is O(log keys + keys in the range) even with a limit, as in etcd,
+ * because of `count`. At an old revision, each key also costs one step per later version.
  */
 export function range(state: MvccState, request: RangeRequest): RangeResult | RangeError {
   const unreadable = whyUnreadable(state, request.revision)
@@ -73,7 +79,10 @@ function versionsAt(state: MvccState, request: KeyRange, revision: Revision): Ke
   return found
 }
 
-/** A key's version at an old revision that can be read, given its live one: the newest that is not later, unless it was deleted by then. */
+/**
+ * A key's newest version at or before `revision`, or undefined if the key did not exist then. Walks back from the live
+ * version.
+ */
 function versionAt(
   state: MvccState,
   key: string,

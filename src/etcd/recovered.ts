@@ -1,7 +1,7 @@
 import type { DbFile, WalFile } from "./data-files.ts"
 import { isMemberChange } from "./membership.ts"
 
-/** What a member finds in its data directory when it starts. */
+/** The state that a member recovers from its data directory at startup. */
 export interface Recovered {
   readonly wal: WalFile
   readonly db: DbFile

@@ -4,10 +4,10 @@ import { derived } from "../base/memo.ts"
 import { sizeOfText } from "../shell/large-files.ts"
 import type { KeyValue } from "./key-value.ts"
 
-/** What a key costs besides its value, by etcd's own estimate. */
+/** The overhead per key, by etcd's own estimate. */
 const keyBytes = 256
 
-/** About so many bytes of memory a value takes: cheap to tell, and the same everywhere. */
+/** A cheap, deterministic estimate of a value's size in memory. */
 function bytesOf(value: Json): number {
   if (typeof value === "string") return 16 + value.length
   if (typeof value !== "object" || value === null) return 8
@@ -20,12 +20,12 @@ function bytesOf(value: Json): number {
   return bytes
 }
 
-/** It is asked when a value is proposed, when it is written by each member, and when it is compacted. */
+/** Cached, because the size is needed when a value is proposed, written by each member, and compacted. */
 const bytesOfObject = derived((value: object): number => bytesOf(value as Json))
 
-/** A text may stand for a large file, such as `dd` writes. */
+/** A string may be a placeholder for a large file, such as one written by `dd`. */
 const bytesOfPlain = (value: Json): number => (typeof value === "string" ? 16 + sizeOfText(value) : bytesOf(value))
 
-/** What a version takes as long as it can be read. */
+/** The space that a version uses until it is compacted. */
 export const bytesOfVersion = ({ key, value }: Pick<KeyValue, "key" | "value">): number =>
   keyBytes + key.length + (isObject(value) ? bytesOfObject(value) : bytesOfPlain(value))

@@ -2,7 +2,7 @@ import { Table } from "../base/table.ts"
 import type { Change, KeyValue, Revision } from "./key-value.ts"
 import type { Lease, MvccState } from "./mvcc.ts"
 
-/** A store as plain data, for a message or a file. What it holds is frozen and shared. */
+/** A store snapshot as plain data, for a message or a file. Its contents are frozen and shared. */
 export interface StoreImage extends Omit<MvccState, "live" | "deleted" | "log" | "leases" | "attached"> {
   readonly live: readonly KeyValue[]
   readonly deleted: readonly (readonly [key: string, revisions: readonly Revision[]])[]

@@ -6,8 +6,9 @@ import { beginWrite, commit, deleteRange, type MvccState, put, type Write } from
 import { range, type RangeError, type RangeRequest, type RangeResult, whyUnreadable } from "./range.ts"
 
 /**
- * A condition on a key, or on every key of a range. A key that does not exist counts as version, revisions and lease 0, so that
- * "does not exist" is `mod = 0`; compared by value it fails. Values can only be equal or not: they are no bytes here.
+ * A condition on a key, or on every key in a range. A missing key has version, revisions and lease 0, so "does not
+ * exist" is `mod = 0`. A value comparison fails for a missing key. Values support only equality, because they are JSON
+ * here, not bytes.
  */
 export type Compare = KeyRange &
   (
@@ -19,7 +20,7 @@ export type Compare = KeyRange &
     | { readonly target: "value"; readonly result: "=" | "!="; readonly operand: Json }
   )
 
-/** Writes a key, attached to `lease` or, without one, to none. `prevKv` asks for the version that it replaces. */
+/** Writes a key, optionally attached to `lease`. `prevKv` requests the previous version. */
 export interface PutRequest {
   readonly key: string
   readonly value: Json
@@ -32,7 +33,7 @@ export interface DeleteRequest extends KeyRange {
   readonly prevKv?: boolean
 }
 
-/** One step of a transaction. etcd allows transactions here, too; nothing in Kubernetes nests them. */
+/** One operation in a transaction. etcd also allows nested transactions, but Kubernetes does not use them. */
 export type Operation =
   | ({ readonly type: "range" } & RangeRequest)
   | ({ readonly type: "put" } & PutRequest)
@@ -43,7 +44,10 @@ export type OperationResult =
   | { readonly type: "put"; readonly previous: KeyValue | null }
   | { readonly type: "delete"; readonly deleted: number; readonly previous: readonly KeyValue[] }
 
-/** If every condition holds `success` is done, else `failure`: all of it in one revision, each step seeing the ones before it. */
+/**
+ * Runs `success` if every condition holds, and otherwise `failure`. All operations share one revision, and each sees
+ * the earlier ones.
+ */
 export interface TransactionRequest {
   readonly compare: readonly Compare[]
   readonly success: readonly Operation[]
@@ -63,8 +67,8 @@ export const isReadOnly = ({ success, failure }: TransactionRequest): boolean =>
 const isRead = ({ type }: Operation): boolean => type === "range"
 
 /**
- * Does a transaction that {@link whyInvalid} found well formed. Fails, changing nothing, where the branch that is taken reads a
- * revision that is not there or attaches to a lease that is not.
+ * Executes a transaction that has passed {@link whyInvalid}. Fails without changes if the chosen branch reads an
+ * unavailable revision or uses a missing lease.
  */
 export function transact(state: MvccState, request: TransactionRequest): TransactionResult | TransactionError {
   const succeeded = request.compare.every((compare) => holds(state, compare))

@@ -8,8 +8,8 @@ const operationsMax = 128
 export type ValidationError = typeof duplicateKeyError | typeof emptyKeyError | typeof tooManyOperationsError
 
 /**
- * Why a transaction is not well formed, or undefined where it is: what etcd's gRPC layer refuses before it proposes anything. A key may
- * be put once in a branch, and not where the branch also deletes it; deletions may overlap.
+ * Validates a transaction as etcd's gRPC layer does before proposing it, and returns the error, if any. A branch may
+ * put a key only once, and must not also delete it. Deletions may overlap.
  */
 export function whyInvalid(request: TransactionRequest): ValidationError | undefined {
   const { compare, success, failure } = request

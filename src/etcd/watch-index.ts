@@ -2,8 +2,9 @@ import type { Table } from "../base/table.ts"
 import { endOf, type KeyRange } from "./key-value.ts"
 
 /**
- * Who watches which keys. The key space is cut where a watched range begins or ends; each piece, named by its first key, holds the watchers
- * that see all of it. So finding the watchers of a changed key is one look-up, however many there are. (etcd keeps an interval tree.)
+ * Maps keys to their watchers. The key space is split wherever a watched range starts or ends. Each segment, indexed by
+ * its first key, lists the watchers that cover it, so finding a key's watchers takes one lookup. etcd uses an interval
+ * tree.
  */
 export type WatchIndex = Table<string, readonly number[]>
 
@@ -12,7 +13,6 @@ export const watchersOf = (index: WatchIndex, key: string): readonly number[] =>
 
 const nobody: readonly number[] = Object.freeze([])
 
-/** Lets `watcher` see a range. */
 export function addWatcher(index: WatchIndex, range: KeyRange, watcher: number): void {
   const end = endOf(range)
   cutAt(index, range.key)
@@ -22,7 +22,7 @@ export function addWatcher(index: WatchIndex, range: KeyRange, watcher: number):
   }
 }
 
-/** Takes `watcher` from a range that it was added with. */
+/** Removes `watcher`. The range must be the one that it was added with. */
 export function removeWatcher(index: WatchIndex, range: KeyRange, watcher: number): void {
   const end = endOf(range)
   for (const key of index.keys(range.key, end)) {
@@ -36,7 +36,7 @@ function cutAt(index: WatchIndex, key: string): void {
   if (!index.has(key)) index.set(key, watchersOf(index, key))
 }
 
-/** Drops a cut that no longer separates anything. */
+/** Merges a segment into the previous one if they have the same watchers. */
 function joinAt(index: WatchIndex, key: string): void {
   const watchers = index.get(key)
   if (!watchers) return

@@ -7,13 +7,13 @@ import { headerOf, type MemberState, type Watch } from "./member.ts"
 import type { EtcdFailure, Watching, WatchMessage, WatchRequest } from "./protocol.ts"
 import { addWatcher, removeWatcher, watchersOf } from "./watch-index.ts"
 
-/** A watch's turn to say that nothing has happened. */
+/** The timer for a watch's periodic progress notification. */
 export interface ProgressTimer extends Body {
   readonly type: "etcd/progress"
   readonly watch: number
 }
 
-/** What is to be sent to each watch, by its number, and the request that made each change. */
+/** The changes to send, by watch ID, and the request that caused each one. */
 export type Outbox = Map<number, { readonly changes: Change[]; readonly causes: EventId[] }>
 
 /** etcd's `--watch-progress-notify-interval`, to which it adds up to a tenth for each stream. */
@@ -21,8 +21,8 @@ const progressInterval = minutes(10)
 const progressJitter = seconds(60)
 
 /**
- * Opens a watch on a stream: its head, then at once what it has missed. (etcd brings late watchers up to date every 100 ms.) Where the
- * start has been compacted the head says so, and the stream ends.
+ * Opens a watch and immediately replays the changes since its start revision. etcd catches up such watchers every 100
+ * ms instead. If the start revision is compacted, responds with an error and ends the stream.
  */
 export function openWatch(state: MemberState, context: Context, stream: Handle, request: WatchRequest): void {
   const { startRevision, prevKv = false, progressNotify } = request
@@ -48,7 +48,7 @@ export function openWatch(state: MemberState, context: Context, stream: Handle, 
   if (progressMicros > 0) context.round(timerOf(id), plus(context.now, progressMicros), progressBody(id))
 }
 
-/** The client has ended a stream, or its connection is gone. */
+/** Removes a watch whose stream was cancelled or whose connection broke. */
 export function closeWatch(state: MemberState, context: Context, stream: Handle): void {
   const id = state.watchOfStream.get(streamKey(stream))
   const watch = id === undefined ? undefined : state.watches.get(id)
@@ -59,7 +59,7 @@ export function closeWatch(state: MemberState, context: Context, stream: Handle)
   context.cancel(timerOf(watch.id))
 }
 
-/** Ends every watch: this member can't tell any more what happens. */
+/** Ends every watch, for when this member can no longer deliver all changes. */
 export function endWatches(state: MemberState, context: Context): void {
   for (const { stream } of state.watches.values()) {
     closeWatch(state, context, stream)
@@ -67,7 +67,7 @@ export function endWatches(state: MemberState, context: Context): void {
   }
 }
 
-/** Puts the changes after a revision into the boxes of those who watch them. */
+/** Adds the changes after a revision to the outbox of each matching watch. */
 export function collect(
   { store, watchIndex, watches }: MemberState,
   outbox: Outbox,
@@ -94,7 +94,7 @@ export function deliver(state: MemberState, context: Context, outbox: Outbox): v
   }
 }
 
-/** Sends the current revision on a watch: everything up to there has been sent, and a connection keeps its order. */
+/** Sends a progress notification. All changes up to its revision were sent earlier, and connections preserve order. */
 export function tellProgress(state: MemberState, context: Context, id: number): void {
   const watch = state.watches.get(id)
   if (watch) tell(state, context, watch, [])

@@ -1,4 +1,4 @@
-// What etcdctl and etcdutl share: finding the subcommand, parsing flags and reporting errors.
+// Code shared by etcdctl and etcdutl: finding the subcommand, parsing flags and reporting errors.
 import { formatTime } from "../base/instant.ts"
 import type { JsonObject } from "../base/json.ts"
 import { type Flags, type FlagTable, parseFlags } from "../config/flags.ts"
@@ -37,9 +37,9 @@ export interface Command<Call> {
 export interface Tool<Call> {
   readonly name: string
   readonly globalFlags: FlagTable
-  /** By their words, such as "member add". */
+  /** Subcommands by name, such as "member add". */
   readonly commands: Readonly<Record<string, Command<Call>>>
-  /** Why another command cannot be run, by its words. */
+  /** The reason why each unsupported subcommand cannot be run, by name. */
   readonly unavailable: Readonly<Record<string, string>>
   readonly prepare: (flags: Flags, args: readonly string[]) => NetworkRun<Call>
 }

@@ -10,7 +10,7 @@ import { addressOf, type NetworkRun } from "../terminal/network/asks.ts"
 import type { RpcOutcome } from "../terminal/rpc.ts"
 import { badArguments, cannotOpen, CommandError, logLine } from "./command.ts"
 
-/** Where etcd is, and the paths of the client's TLS files. */
+/** The etcd endpoints, and the paths of the client's TLS files. */
 export interface Connection {
   readonly endpoints: readonly string[]
   readonly cacert?: string | undefined

@@ -35,7 +35,7 @@ function* askEndpoint<R extends EtcdRequest>(call: Call, endpoint: string, asked
   return { endpoint, answer, took: tookText((yield* now()) - start) }
 }
 
-/** The answers of the endpoints that gave one, and the exit code. */
+/** The responses of the endpoints that responded, and the exit code. */
 function* askEach<R extends EtcdRequest>(call: Call, asked: R, what: string) {
   const endpoints = yield* endpointsOf(call)
   const answers: (readonly [endpoint: string, answer: EtcdResponses[R["type"]]])[] = []

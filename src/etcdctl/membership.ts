@@ -1,4 +1,4 @@
-// What kubeadm asks of etcd. Each function gives its result, or a failure with etcd's error.
+// The etcd calls that kubeadm makes. Each function returns its result, or a failure with etcd's error.
 import { seconds } from "../base/time.ts"
 import type { Member } from "../etcd/membership.ts"
 import type { EtcdRequest, EtcdResponses, MemberList } from "../etcd/protocol.ts"
@@ -27,7 +27,7 @@ function* listMembers(connection: Connection): NetworkRun<readonly Member[] | Fa
   return isFailure(answer) ? answer : answer.members
 }
 
-/** Repeats a change until the members show it. `next` gives the request that is still needed, if any. */
+/** Retries a change until the member list reflects it. `next` returns the request that is still needed, if any. */
 function* change(
   connection: Connection,
   next: (members: readonly Member[]) => EtcdRequest | undefined,

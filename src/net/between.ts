@@ -6,14 +6,17 @@ import { stackOf } from "./places.ts"
 import { judge } from "./rules.ts"
 import { retryFirst, sendClose, type NetError, type Packet, type Passing } from "./sockets.ts"
 
-// What a host does with connections that it stands between, as it changed whom they are for or from.
+// Forwarding of TCP connections by an intermediate host that has rewritten their source or destination (NAT).
 
 export const isPassing = (body: Body): body is Passing => body.type === "passing"
 
-/** After so long without an answer from an attached neighbour Linux tells that there is no route. */
+/** Linux reports "no route to host" after this long without a reply from an on-link neighbour. */
 const unreachableMicros = 3_000_000
 
-/** Somebody opens a connection to what no process here has claimed: it is passed on by rules and routes, refused, or lost. */
+/**
+ * Handles a connection attempt that no local process listens for. It is forwarded by rules and routes, refused or
+ * dropped.
+ */
 export function passOpening(stack: Context, packet: Packet, passage: Passage): void {
   const onward = onwardOf(stack, passage)
   const { address, port } = passage.to
@@ -32,14 +35,17 @@ export function passOpening(stack: Context, packet: Packet, passage: Passage): v
   const passed: Packet = { ...packet, frame: { ...packet.frame, type: "open", passage: onward.passage } }
   if (onward.type === "admitted") return stack.send(stack.self, 0, (stack.now + 1) as Micros, passed)
   const verdict = judge(stack, onward.host)
-  // Who opens tries again.
+  // The client will retry.
   if (verdict.type === "drop" || verdict.losses > 0) return stack.lost(packet.source, packet)
   stack.send(stackOf(onward.host), 0, (stack.now + verdict.micros) as Micros, passed)
 }
 
 const states: Readonly<Partial<Record<Packet["frame"]["type"], FlowState>>> = { accept: "open", close: "over" }
 
-/** Passes a frame on, behind all that went before it. Where it can't, the connection is forgotten here, and who sends on it later hears that. */
+/**
+ * Forwards a frame, preserving order. If the frame is dropped, this host stops tracking the connection, and later
+ * frames get a reset.
+ */
 export function passFrame(stack: Context, passing: Passing): void {
   const {
     packet,

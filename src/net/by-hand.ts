@@ -5,19 +5,20 @@ import type { Tables } from "./netfilter.ts"
 import type { Route } from "./places.ts"
 
 /**
- * Who keeps a host's rules or routes looks again and again whether they are still there. Here it claims one of these names and is told
- * ("tables/changed", "routes/changed") when somebody else has changed them: its next look is the first that finds something.
+ * Bindings for change notifications. Instead of polling, a process that maintains a host's rules or routes binds one of
+ * these names. It then receives "tables/changed" or "routes/changed" after a manual change, and can schedule its next
+ * sync.
  */
 export const tablesNotice = "notice/netfilter"
 export const routesNotice = "notice/routes"
 
-/** Root changes the host's rules. */
+/** Applies a manual change to the host's netfilter rules, and sends the notification. */
 export function changeTables(context: Context, tables: Tables): void {
   setTables(context, tables)
   tell(context, "tables/changed", tablesNotice)
 }
 
-/** Root changes the host's routing table. */
+/** Applies a manual change to the host's routing table, and sends the notification. */
 export function changeRoutes(context: Context, routes: readonly Route[]): void {
   setRoutes(context, routes)
   tell(context, "routes/changed", routesNotice)

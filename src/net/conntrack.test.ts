@@ -16,7 +16,7 @@ const entry = (state: FlowState, since: number): Tracked => ({
   since: since as Micros,
 })
 
-it("a host that sees many short flows goes on knowing a connection that is open, and gives nobody its port", () => {
+it("keeps tracking an open connection among many short flows, and does not reuse its port", () => {
   const host = { host: 1, stack: {} } as Context
   const tracked: Table<number, Tracked> = networkOf(host).tracked
   const long = newFlow(host)

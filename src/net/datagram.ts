@@ -4,24 +4,24 @@ import { newFlow, ownAddress, type Endpoint } from "./host-network.ts"
 import { onwardOf, redirected, sendBack, sendTo, type Passage } from "./passage.ts"
 import { wayOf, type Way } from "./ways.ts"
 
-/** A datagram on its way: it may be lost, doubled or overtaken, and nobody is told. */
+/** A datagram. It may be silently lost, duplicated or reordered. */
 export interface Datagram extends Body {
   readonly type: "datagram"
   readonly source: ActorId
   readonly port: number
   readonly payload: Json
-  /** The flow's number; see {@link Passage}. */
+  /** The flow's number; see {@link PacketHeader}. */
   readonly flow: number
-  /** Absent in an answer, which goes straight back to the process that asked. */
+  /** Absent in a reply, which is addressed directly to the sending process. */
   readonly passage?: Passage
 }
 
-/** Nobody listens on the port that a datagram was for; comes to its sender as ICMP does, if it comes. */
+/** An ICMP error for a datagram sent to a port with no listener. It may be lost too. */
 export interface DatagramRefused extends Body {
   readonly type: "datagram/refused"
   readonly port: number
   readonly payload: Json
-  /** A rule has rejected it; else the host is there. */
+  /** True if a rule rejected the datagram, and false if it reached the host. */
   readonly rejected: boolean
 }
 
@@ -32,7 +32,10 @@ export const isDatagramRefused = (body: Body): body is DatagramRefused => body.t
 export const sendDatagram = (context: Context, address: string, port: number, payload: Json, from?: string): Way =>
   send(context, { protocol: "udp", address, port }, payload, from)
 
-/** Asks whether anybody has an address, as ping does: who has it refuses what no process takes. */
+/**
+ * Sends an ICMP echo, as ping does. No process listens for it, so a "refused" reply means that the address is
+ * reachable.
+ */
 export const sendEcho = (context: Context, address: string, payload: Json, from?: string): Way =>
   send(context, { protocol: "icmp", address, port: 0 }, payload, from)
 
@@ -59,7 +62,7 @@ function send(context: Context, to: Endpoint, payload: Json, from?: string): Way
   return way
 }
 
-/** Answers a datagram: to the process that sent it, by way of the hosts that passed it on. */
+/** Replies to the sender of a datagram, through the hosts that forwarded it. */
 export function answerDatagram(context: Context, { source, port, flow, passage }: Datagram, payload: Json): void {
   const answer: Datagram = { type: "datagram", source: context.self, port, payload, flow }
   sendBack(
@@ -72,7 +75,7 @@ export function answerDatagram(context: Context, { source, port, flow, passage }
   )
 }
 
-/** What came to a host and nobody there has claimed: it is passed on by rules and routes, refused, or lost. */
+/** Handles a datagram that no local process listens for. It is forwarded by rules and routes, refused or dropped. */
 export function passDatagramOn(stack: Context, datagram: Datagram): void {
   const { passage, source, payload, port } = datagram
   if (!passage) return

@@ -1,9 +1,9 @@
-/** What goes up to a command that runs in a container, and what comes down from it. */
+/** Messages to (`ExecUp`) and from (`ExecDown`) a command that runs in a container. */
 export type ExecUp = { readonly type: "stdin"; readonly text: string } | { readonly type: "eof" }
 export type ExecDown =
   | { readonly type: "out"; readonly text: string; readonly stderr?: true }
   | { readonly type: "exit"; readonly code: number }
-  /** It could not be run at all. */
+  /** The command could not be started. */
   | { readonly type: "failed"; readonly message: string }
 
 /** The Upgrade header of a two-way stream inside the simulation. `orrery serve` translates WebSocket and SPDY to it. */

@@ -20,12 +20,14 @@ import {
 import { isFiltered, setPolicyFilter } from "./policy-filter.ts"
 import { closeAll, isPacket, sendClose, type Sockets } from "./sockets.ts"
 
-/** Changes the rules of the network at one instant in every shard. */
+/** Adds or removes a network fault, at the same instant in every shard. */
 export type FabricInput =
   | { readonly type: "net/rule"; readonly rule: Rule }
   | { readonly type: "net/unrule"; readonly id: string }
 
-/** The fabric that connects the hosts: facts `address` and `zone` of each, and latencies by distance. */
+/**
+ * The network between hosts. It reads each host's `address` and `zone` facts, and derives latency from their distance.
+ */
 export function fabric(latencies: Latencies = defaultLatencies): Fabric {
   return {
     initial: (hosts) => initialState(hosts, latencies),
@@ -50,7 +52,7 @@ function applyInput(state: State, body: Body): boolean {
   return true
 }
 
-/** A process can claim all free ports of an address with "*". */
+/** A process can bind all unbound ports of an address with "*". */
 const localNames = (binding: string): readonly string[] =>
   binding.startsWith("tcp/") ? [binding, binding.replace(/:\d+$/, ":*")] : [binding]
 
@@ -65,14 +67,17 @@ function bindingsOf(host: HostId, state: State, body: Body, stack: State): reado
       ? body.passage
       : undefined
   if (!passage) return isLocal(body) ? localNames(body.binding) : nobody
-  // Where somebody guards the door, the host's rules are asked first.
+  // If the host filters traffic to this address, deliver to its network stack first, so that the rules are applied.
   const { network } = stack as { readonly network?: HostNetwork }
   return network && !passage.admitted && isFiltered(network, passage.to.address)
     ? nobody
     : namesOf(state as FabricState, host, passage.to)
 }
 
-/** A live host passes on what is meant for others, and answers a segment for a port or process that is not there with a reset, as TCP does. */
+/**
+ * Handles a message that no process accepts. The host forwards traffic for other destinations. Like TCP, it sends a
+ * reset if the port or process does not exist.
+ */
 function refuse(stack: Context, event: Event): void {
   const { body } = event
   if (isRelay(body)) return passBack(stack, body)
@@ -90,7 +95,7 @@ function refuse(stack: Context, event: Event): void {
 
 const placeOf = (stack: Context): Place => fabricOf(stack).places[stack.host - 1] as Place
 
-/** Closes what a process had open: its connections, and the exchanges that it keeps as not answered yet. */
+/** Closes an exited process's connections, and resets its unanswered exchanges. */
 function ended(stack: Context, state: State): void {
   const { net, unanswered } = state as { readonly net?: Sockets; readonly unanswered?: Table<number, Body> }
   if (net) closeAll(stack, net)

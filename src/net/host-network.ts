@@ -6,16 +6,15 @@ import { blockOf, isGuarded, noTables, numberOf, type Block, type Protocol, type
 import { fabricOf, type Route } from "./places.ts"
 import type { DroppedConnection, PolicyFilter } from "./policy-rules.ts"
 
-/** An address and a port of it. */
 export interface Endpoint {
   readonly protocol: Protocol
   readonly address: string
   readonly port: number
 }
 
-/** An address besides the host's own that is up on it: that of a Pod's sandbox. */
+/** A network interface for a Pod sandbox's address on this host. */
 export interface Interface {
-  /** The host's end of the pair, as `ip link` shows it. */
+  /** The host's end of the veth pair, as `ip link` shows it. */
   readonly name: string
   /** The Pod's UID. */
   readonly pod: string
@@ -32,38 +31,41 @@ export interface PortMapping {
 
 type Place = Pick<Endpoint, "address" | "port">
 
-/** Nobody has answered yet; its connection stays open; it was answered, and is over; it was refused. */
+/** In order: waiting for a reply, established, finished, and refused. */
 export type FlowState = "asked" | "open" | "over" | "refused"
 
-/** A flow that began on a host, or that its rules sent on, as connection tracking remembers it: what it was, and what the rules made of it. */
+/**
+ * A conntrack entry for a flow that started on this host or was forwarded by it. `to` is the original destination, and
+ * `target` the destination after NAT.
+ */
 export interface Tracked {
   readonly protocol: Exclude<Protocol, "icmp">
   readonly source: string
   readonly to: Place
   readonly target: Place
-  /** Whom the target sees as its source. */
+  /** The source address after NAT. */
   readonly seen: string
   readonly state: FlowState
-  /** When it came into that state. */
+  /** When it entered that state. */
   readonly since: Micros
-  /** When the last frame of a connection that is passed on will be at its end: nothing overtakes it. */
+  /** When the last forwarded frame will arrive. Later frames must not overtake it. */
   readonly passedAt?: Micros
 }
 
-/** What a host's kernel keeps of the network: all of it is gone when the host goes down. */
+/** A host kernel's network state. It is lost when the host goes down. */
 export interface HostNetwork {
   readonly interfaces: Table<string, Interface>
-  /** The routing table: one line a block, see {@link placeOf}. */
+  /** The routing table, with one route per CIDR. See {@link routeKeyOf}. */
   readonly routes: Table<number, Route>
   /** Frozen; replaced as a whole. */
   tables: Tables
-  /** Whether these may keep packets from processes; see {@link isGuarded}. */
+  /** Whether the rules may block packets to local processes. See {@link isGuarded}. */
   guarded: boolean
   /** Frozen. Absent unless a NetworkPolicy selects a Pod of this host. */
   policyFilter?: PolicyFilter
   /** Frozen, newest first. */
   policyDrops?: readonly DroppedConnection[]
-  /** When a source was last remembered under a name: "NAME SOURCE". */
+  /** When each source was last added to an iptables `recent` list, by "NAME SOURCE". */
   readonly recent: Table<string, Micros>
   /** Connection tracking: flows by their numbers (conntrack.ts). */
   readonly tracked: Table<number, Tracked>
@@ -72,11 +74,11 @@ export interface HostNetwork {
 }
 
 const recentMax = 10_000
-/** Linux's range of ports for whoever asks for none. */
+/** Linux's ephemeral port range. */
 const [firstPort, lastPort] = [32_768, 60_999]
 const portsPerHost = 65_536
 
-/** The network memory of the host on which a process runs. */
+/** The network state of the current process's host. */
 export function networkOf(context: Context): HostNetwork {
   const stack = context.stack as { network?: HostNetwork }
   stack.network ??= {
@@ -94,20 +96,20 @@ export function networkOf(context: Context): HostNetwork {
 /** The host's own address. */
 export const ownAddress = (context: Context): string => fabricOf(context).places[context.host - 1]?.address ?? ""
 
-/** A sandbox has its address. */
+/** Adds the interface for a Pod sandbox's address. */
 export const addInterface = (context: Context, address: string, own: Interface): void =>
   networkOf(context).interfaces.set(address, deepFreeze(own))
 
 export const removeInterface = (context: Context, address: string): boolean =>
   networkOf(context).interfaces.delete(address)
 
-/** Puts these routes in the place of all that there are. */
+/** Replaces all routes. */
 export function setRoutes(context: Context, routes: readonly Route[]): void {
   networkOf(context).routes.clear()
   for (const route of routes) setRoute(context, route)
 }
 
-/** Adds a route, in the place of the one to the same block. */
+/** Adds a route, replacing any route to the same CIDR. */
 export function setRoute(context: Context, route: Route): void {
   const block = blockOf(route.to)
   if (block) networkOf(context).routes.set(placeOf(block), deepFreeze(route))
@@ -131,7 +133,10 @@ export function remember(network: HostNetwork, name: string, source: string, now
   network.recent.set(key, now)
 }
 
-/** The number of a new flow, the same on all hosts that it passes: the host on which it begins, and its source port, which no open connection has. */
+/**
+ * Allocates a flow number, which is the same on every host along the path. It combines the originating host with a
+ * source port that no open connection uses.
+ */
 export function newFlow(context: Context): number {
   const network = networkOf(context)
   const flowAt = (port: number): number => context.host * portsPerHost + port
@@ -145,7 +150,7 @@ const portAfter = (port: number): number => (port >= lastPort ? firstPort : port
 
 export const sourcePortOf = (flow: number): number => flow % portsPerHost
 
-/** The line of a routing table that an address goes by: the one with the longest prefix. */
+/** The route for an address, by longest-prefix match. */
 export function routeFor(routes: HostNetwork["routes"], address: string): Route | undefined {
   const number = numberOf(address)
   let longest = routes.last()
@@ -158,5 +163,5 @@ export function routeFor(routes: HostNetwork["routes"], address: string): Route 
   return undefined
 }
 
-/** Where a block's route stands in the table: by the length of its prefix, then by its address. */
+/** A route's key in the table, which sorts by prefix length and then by address. */
 const placeOf = ({ prefix, from }: Pick<Block, "prefix" | "from">): number => prefix * 2 ** 32 + from

@@ -1,6 +1,6 @@
 import type { Json } from "../base/json.ts"
 
-/** Who asks: what client certificates and tokens of a real cluster say. */
+/** An authenticated user. A real cluster derives this from a client certificate or token. */
 export interface User {
   readonly name: string
   readonly groups: readonly string[]
@@ -8,16 +8,16 @@ export interface User {
   readonly extra?: Readonly<Record<string, readonly string[]>>
 }
 
-/** A request to an API server, as it travels: real verbs, real paths with their query, JSON bodies. */
+/** A request to an API server, with a real method, path and query, and a JSON body. */
 export interface HttpRequest {
-  /** From outside any other one may come. */
+  /** External clients may send other methods too. */
   readonly method: "GET" | "HEAD" | "POST" | "PUT" | "PATCH" | "DELETE"
   readonly path: string
   /** Lower-case names. */
   readonly headers: Readonly<Record<string, string>>
   readonly body?: Json
   readonly user: User
-  /** In PEM, from a client that has shown that it holds the key. */
+  /** The certificate, in PEM, of a client that has proved that it holds the key. */
   readonly clientCertificate?: string
 }
 
@@ -27,7 +27,7 @@ export interface HttpRequest {
  */
 export const readFieldsHeader = "x-orrery-read-fields"
 
-/** An answer. A watch answers with its head first; its events follow as chunks of the stream. */
+/** A response. For a watch this is the head, and the events follow as stream chunks. */
 export interface HttpResponse {
   readonly status: number
   readonly headers: Readonly<Record<string, string>>

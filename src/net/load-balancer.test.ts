@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
 import { healthAfter } from "./load-balancer.ts"
 
-/** Whether a server gets connections, after each of its checks: "+" was answered. */
+/** Whether a server is up ("u") or down ("d") after each check. "+" is a successful check. */
 function up(checks: string): string {
   let health = 2
   return checks
@@ -12,10 +12,10 @@ function up(checks: string): string {
 
 describe("a server behind a load balancer", () => {
   it.each([
-    ["is taken for well before its first check, which it may not fail", "-", "d"],
+    ["goes down if it fails its first check", "-", "d"],
     ["goes down at the third failure in a row", "+---", "uuud"],
-    ["forgets failures as soon as it answers", "+--+--", "uuuuuu"],
-    ["comes back with its second answer in a row", "---+-++", "ddddddu"],
+    ["resets its failure count after a success", "+--+--", "uuuuuu"],
+    ["comes back after two successes in a row", "---+-++", "ddddddu"],
     ["needs three failures again when it is back", "-++---", "dduuud"],
   ])("%s", (_, checks, expected) => expect(up(checks)).toBe(expected))
 })

@@ -21,7 +21,7 @@ import { dial, noSockets, type NetError, type Sockets } from "./sockets.ts"
 
 interface LoadBalancerConfig {
   readonly port: number
-  /** The addresses of those that serve that port. */
+  /** The addresses of the backend servers. */
   readonly servers: readonly string[]
 }
 
@@ -29,24 +29,24 @@ interface LoadBalancerState {
   readonly net: Sockets
   readonly port: number
   readonly servers: readonly string[]
-  /** By server: how sure it is that the server is well, see {@link isUp}. */
+  /** Each server's health score. See {@link isUp}. */
   health: readonly number[]
-  /** The server whose turn it is. */
+  /** The next server in round-robin order. */
   turn: number
-  /** By the client's connection: the one to its server. */
+  /** Backend connections, by client connection. */
   readonly pairs: Table<string, Pair>
-  /** The client's connection, by the one to its server. */
+  /** Client connections, by backend connection. */
   readonly clientOf: Table<string, string>
-  /** Requests that a server has, by the client's connection and stream. */
+  /** Requests in flight, by client connection and stream. */
   readonly open: Table<string, Relayed>
-  /** By the connection of a health check: the server that it asks. */
+  /** The server being checked, by health check connection. */
   readonly checks: Table<string, number>
 }
 
 interface Pair {
   readonly connection: string
   readonly server: number
-  /** How often a server was dialled for it. */
+  /** The number of connection attempts so far. */
   readonly tries: number
 }
 
@@ -65,14 +65,15 @@ type OwnBody =
   | { readonly type: "balancer/check-connect"; readonly connection: string }
   | { readonly type: "balancer/connect"; readonly client: string }
 
-// HAProxy's own `inter`, `rise` and `fall`, which kubeadm's guide to high availability leaves as they are; the rest as in that guide.
+// HAProxy's defaults for `inter`, `rise` and `fall`, which kubeadm's high availability guide keeps. The other values
+// come from that guide.
 const checkEvery = seconds(2)
 const rise = 2
 const fall = 3
 const checkTimeout = seconds(10)
 const connectTimeout = seconds(5)
 const triesMax = 2
-/** It has no patience of its own with requests: those who sent them and those who serve them have. */
+/** The load balancer effectively has no request timeout. Clients and servers have their own. */
 const headTimeout = minutes(60)
 
 const check: HttpRequest = deepFreeze({
@@ -83,10 +84,10 @@ const check: HttpRequest = deepFreeze({
 })
 
 /**
- * A load balancer of TCP connections, as HAProxy is one: each connection of a client gets one to a server that answers `GET /readyz`, in turn,
- * and what comes on the one is said on the other, in order, until either breaks. Where no server is well, connections are closed at once; a
- * server that does not take a connection within five seconds is given up for the next, once. A connection that is open stays where it is, even
- * if its server is found not to be well.
+ * A TCP load balancer like HAProxy. It pairs each client connection with a connection to a healthy server (`GET
+ * /readyz`), chosen round-robin, and relays messages in order until either breaks. If no server is healthy, it closes
+ * connections immediately. If a server does not accept within five seconds, it tries the next one, once. An open
+ * connection stays on its server even if that becomes unhealthy.
  */
 export const loadBalancer: Program<LoadBalancerState> = {
   name: "haproxy",
@@ -115,7 +116,10 @@ export const loadBalancer: Program<LoadBalancerState> = {
   },
 }
 
-/** A server is up while its health is at least `rise`: it begins so that its first failure takes it down, `fall` failures do later, and `rise` answers bring it back. */
+/**
+ * A server is up while its health is at least `rise`. It starts at `rise`, so failing the first check takes it down.
+ * After that, `fall` failures take it down and `rise` successes bring it back.
+ */
 const isUp = (health: number): boolean => health >= rise
 
 /** A server's health after a check. */
@@ -143,7 +147,7 @@ function beginCheck(state: LoadBalancerState, context: Context, server: number):
   state.checks.set(connection, server)
   const tag: Tag = { type: "check", connection }
   call(context, state.net, connection, check, Object.freeze(tag), checkTimeout)
-  // A check that is not even taken ends with its interval.
+  // A check that cannot connect fails at the end of its interval.
   context.round(`check-connect/${server}`, plus(context.now, checkEvery), {
     type: "balancer/check-connect",
     connection,
@@ -182,7 +186,7 @@ function onDelivery(state: LoadBalancerState, context: Context, delivery: Delive
   if (delivery.type === "chunk") return push(context, net, tag.client, delivery.items)
   if (delivery.type === "response") respond(context, net, tag.client, delivery.payload, delivery.more ? "more" : "done")
   else if (delivery.type === "ended") end(context, net, tag.client)
-  // What failed because its connection broke is heard of by that.
+  // A failure caused by a broken connection is handled with the "broken" delivery.
   else return
   if (delivery.type === "ended" || !delivery.more) state.open.delete(keyOf(tag.client))
 }
@@ -198,7 +202,10 @@ function relay(state: LoadBalancerState, context: Context, client: Handle, paylo
   state.open.set(keyOf(client), Object.freeze({ client, server, payload }))
 }
 
-/** Dials the next server that is well for a client, and rather another one than `avoided`; closes the client's connection where none is. */
+/**
+ * Connects a client to the next healthy server, preferring one other than `avoided`. Closes the client's connection if
+ * none is healthy.
+ */
 function connect(
   state: LoadBalancerState,
   context: Context,
@@ -228,7 +235,10 @@ function connect(
   return pair
 }
 
-/** A server did not take a connection: nothing that was said on it has been heard, and all of it is said to the next one. */
+/**
+ * Retries on the next server after a failed connection attempt. The first server received nothing, so all pending
+ * requests are resent.
+ */
 function redial(state: LoadBalancerState, context: Context, client: string, { connection, server, tries }: Pair): void {
   state.clientOf.delete(connection)
   hangUp(context, state.net, connection)
@@ -248,7 +258,7 @@ function onBroken(state: LoadBalancerState, context: Context, connection: string
   close(state, context, client ?? connection, error.code === "tls" ? error : undefined)
 }
 
-/** Ends both sides of a client's connection, as far as they are there. */
+/** Closes a client's connection and its backend connection, if any. */
 function close(state: LoadBalancerState, context: Context, client: string, error?: NetError): void {
   const pair = state.pairs.get(client)
   if (pair) {

@@ -2,8 +2,8 @@ import type { Micros } from "../base/time.ts"
 import { actorId, type ActorId, type Body, type Context } from "../sim/types.ts"
 
 /**
- * A question to whichever process of the same host has claimed a name, such as the address and port of a Pod. It does not leave
- * the host: one event. Where nobody has the name, the asker hears {@link LocalRefused}.
+ * A request to the process on the same host that has bound a name, such as a Pod's address and port. It stays on the
+ * host and takes one event. If the name is not bound, the sender gets {@link LocalRefused}.
  */
 export interface LocalAsk extends Body {
   readonly binding: string
@@ -16,14 +16,14 @@ export interface LocalRefused extends Body {
   readonly tag: string
 }
 
-/** Something that whoever has claimed the name may want to know; where nobody has, nobody misses it. */
+/** A notification for the process that has bound a name. It is dropped if the name is not bound. */
 export interface LocalNews extends Body {
   readonly binding: string
 }
 
 export const isLocal = (body: Body): body is LocalAsk | LocalNews => "binding" in body
 
-/** Asks; the question is there after `micros`, in which what is asked for is done where that takes its time. */
+/** Sends a local request. It arrives after `micros`, which can model the time that the operation takes. */
 export function askLocally(context: Context, ask: LocalAsk, micros = 1): void {
   context.send(actorId(context.host, 0), 0, (context.now + micros) as Micros, ask)
 }
@@ -32,7 +32,7 @@ export function tellLocally(context: Context, news: LocalNews): void {
   context.send(actorId(context.host, 0), 0, (context.now + 1) as Micros, news)
 }
 
-/** The host's own answer where nobody listens. */
+/** The host's reply when the name is not bound. */
 export function refuseLocally(stack: Context, body: LocalAsk | LocalNews): void {
   if (!("from" in body)) return
   const refused: LocalRefused = { type: "local/refused", tag: body.tag }

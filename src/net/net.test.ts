@@ -33,7 +33,7 @@ describe("a call", () => {
     expect(at - seconds(2)).toBeLessThan(millis(602))
   })
 
-  it("is refused where nobody listens, and times out where nobody lives", () => {
+  it("is refused by a closed port, and times out on an unused address", () => {
     const net = new EchoWorld()
     net.fault("process/stop", serverHost)
     net.tell(clientHost, { type: "dial" })
@@ -46,7 +46,7 @@ describe("a call", () => {
     expect(errorsOf(net)[1]).toBe("timeout: dial tcp 10.0.0.99:80: i/o timeout")
   })
 
-  it("ends at its deadline", () => {
+  it("fails at its deadline", () => {
     const net = connected()
     net.fault("process/hang", serverHost)
     net.tell(clientHost, { type: "call", n: 1, timeout: seconds(10) })
@@ -55,7 +55,7 @@ describe("a call", () => {
     expect(net.got(clientHost, "failed")[0]?.[0]).toBeCloseTo(seconds(11), -5)
   })
 
-  it("learns at once that the peer's process has ended, and only by ping that its host has", () => {
+  it("fails at once if the peer process exits, and after a ping timeout if its host crashes", () => {
     const killed = connected()
     killed.tell(clientHost, { type: "stream", n: 1 })
     killed.world.run(seconds(2))
@@ -72,7 +72,7 @@ describe("a call", () => {
     expect(errorsOf(crashed)).toEqual(["lost: http2: client connection lost"])
   })
 
-  it("is answered with a reset by a host that has restarted since", () => {
+  it("gets a reset from a host that has restarted", () => {
     const net = connected()
     net.fault("host/restart", serverHost)
     net.world.run(seconds(5))
@@ -86,7 +86,7 @@ describe("a connection", () => {
   const itemsOf = (net: EchoWorld): unknown[] =>
     net.got(clientHost, "chunk").flatMap(([, delivery]) => (delivery.type === "chunk" ? delivery.items : []))
   const numbersTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1)
-  /** Two hundred items over a link that loses so many percent of what the server sends. */
+  /** Streams 200 items over a link that loses `percent` of the server's packets. */
   const lossy = (seed: number, percent: number): EchoWorld => {
     const net = connected(seed)
     net.tell(clientHost, { type: "stream", n: 1 })
@@ -101,7 +101,7 @@ describe("a connection", () => {
     expect(itemsOf(lossy(5, 30))).toEqual(numbersTo(200))
   })
 
-  it("delivers a beginning in order, exactly once, where so much is lost that it is given up", () => {
+  it("delivers a prefix in order, exactly once, when heavy loss breaks the connection", () => {
     for (let seed = 1; seed <= 10; seed++) {
       const net = lossy(seed, 85)
       const items = itemsOf(net)
@@ -110,7 +110,7 @@ describe("a connection", () => {
     }
   })
 
-  it("takes what the client of a stream sends up in order, exactly once, through loss, until the stream ends", () => {
+  it("delivers uploads in order, exactly once, through loss, until the stream ends", () => {
     const net = connected(5)
     net.tell(clientHost, { type: "stream", n: 1 })
     net.rule({ from: ["client-host"], to: ["*"], oneWay: true, effect: { type: "loss", percent: 30 } })
@@ -125,7 +125,7 @@ describe("a connection", () => {
     expect([net.got(serverHost, "cancelled").length, net.got(serverHost, "upload").length]).toEqual([1, 100])
   })
 
-  it("loses what is sent up where it breaks, and says so to both", () => {
+  it("loses pending uploads when it breaks, and notifies both sides", () => {
     const net = connected()
     net.tell(clientHost, { type: "stream", n: 1 })
     net.world.run(seconds(2))
@@ -139,7 +139,7 @@ describe("a connection", () => {
     ])
   })
 
-  it("holds back what a short partition stops and delivers it after", () => {
+  it("delivers messages held up by a short partition once it heals", () => {
     const net = connected()
     net.tell(clientHost, { type: "stream", n: 1 })
     net.world.run(seconds(2))
@@ -155,7 +155,7 @@ describe("a connection", () => {
     ).toEqual([1, 2])
   })
 
-  it("stays when the head of a stream came in time, however long the stream lasts", () => {
+  it("applies a stream's timeout only to its head", () => {
     const net = connected()
     net.tell(clientHost, { type: "stream", n: 1, timeout: seconds(10) })
     net.world.run(seconds(30))
@@ -165,7 +165,7 @@ describe("a connection", () => {
     expect(net.got(clientHost, "chunk")).toHaveLength(1)
   })
 
-  it("delivers what a process sent before it ended, then its end", () => {
+  it("delivers a process's last messages before its EOF", () => {
     for (let seed = 1; seed <= 20; seed++) {
       const net = connected(seed)
       net.tell(clientHost, { type: "stream", n: 1 })
@@ -183,7 +183,7 @@ describe("a connection", () => {
     }
   })
 
-  it("that loses everything delivers once it is healed, not when its lost tries would have come to an end", () => {
+  it("with total loss resumes soon after it heals, without waiting out every retransmission", () => {
     const net = connected()
     net.tell(clientHost, { type: "stream", n: 1 })
     net.world.run(seconds(2))
@@ -199,7 +199,7 @@ describe("a connection", () => {
     expect(errorsOf(net)).toEqual([])
   })
 
-  it("through a one-way partition hears but is not heard, and is given up by ping", () => {
+  it("still receives during a one-way partition, until its ping times out", () => {
     const net = connected()
     net.tell(clientHost, { type: "stream", n: 1 })
     net.world.run(seconds(2))
@@ -211,7 +211,7 @@ describe("a connection", () => {
     expect(errorsOf(net)).toEqual(["lost: http2: client connection lost"])
   })
 
-  it("stays with a client that only listens: what it reads is acknowledged", () => {
+  it("stays open for a client that only receives", () => {
     const net = connected()
     net.tell(clientHost, { type: "stream", n: 1 })
     for (let i = 1; i <= 40; i++) {
@@ -223,7 +223,7 @@ describe("a connection", () => {
     expect(errorsOf(net)).toEqual([])
   })
 
-  it("is let go by the server too when its client has vanished", () => {
+  it("is closed by the server when its client vanishes", () => {
     const net = connected()
     net.tell(clientHost, { type: "stream", n: 1 })
     net.world.run(seconds(2))
@@ -242,7 +242,7 @@ describe("a datagram", () => {
     return net.got(clientHost, "datagram").length
   }
 
-  it("arrives on a good link, is lost, doubled or overtaken on a bad one, and nobody is told", () => {
+  it("arrives on a good link, and is silently lost, duplicated or reordered on a bad one", () => {
     expect(answers(new EchoWorld())).toBe(sent)
     const lossy = new EchoWorld()
     lossy.rule({ from: ["*"], to: ["*"], effect: { type: "loss", percent: 20 } })

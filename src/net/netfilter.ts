@@ -4,10 +4,10 @@ import type { Micros } from "../base/time.ts"
 
 export type Protocol = "tcp" | "udp" | "icmp"
 
-/** What a rule asks of the first packet of a flow, in iptables' terms. All that is there must hold. */
+/** A rule's iptables conditions on the first packet of a flow. All that are present must hold. */
 export interface Match {
   readonly protocol?: Protocol
-  /** CIDR; with `not` in front of its name the address must lie outside. */
+  /** A CIDR. `notSource` matches addresses outside it. */
   readonly source?: string
   readonly notSource?: string
   readonly destination?: string
@@ -19,7 +19,10 @@ export interface Match {
   readonly sourceLocal?: true
   /** `-m statistic --mode random`: the chance, above 0 and below 1. */
   readonly probability?: number
-  /** `-m recent --rcheck --seconds N`: the source was remembered under that name (see {@link Rule.remember}) within so many seconds. */
+  /**
+   * `-m recent --rcheck --seconds N`: the source was added to the named list (see {@link Rule.remember}) within the
+   * last N seconds.
+   */
   readonly recent?: { readonly name: string; readonly seconds: number }
   /** `-m mark [!] --mark 0x4000/0x4000`: whether the packet was marked for masquerading. */
   readonly marked?: boolean
@@ -41,18 +44,20 @@ export interface Rule {
   readonly target: Target
   /** `-m comment --comment` */
   readonly comment?: string
-  /** `-m recent --set`: remembers the source under that name. */
+  /** `-m recent --set`: adds the source to the named list. */
   readonly remember?: string
 }
 
 /** The rules of one table, by chain, in order. Frozen, and replaced as a whole, as `iptables-restore` does. */
 export type Chains = Readonly<Record<string, readonly Rule[]>>
 
-/** What a host's netfilter holds. Built-in chains are there only where they have rules; their policy is ACCEPT where nothing else is said. */
+/**
+ * A host's netfilter tables. Built-in chains are present only if they have rules, and their default policy is ACCEPT.
+ */
 export interface Tables {
   readonly nat: Chains
   readonly filter: Chains
-  /** No packet goes through these here. */
+  /** Stored, but not applied to packets. */
   readonly mangle?: Chains
   /** Chains of the filter table whose policy is DROP. */
   readonly policies?: Readonly<Record<string, "drop">>
@@ -60,9 +65,9 @@ export interface Tables {
 
 export const noTables: Tables = Object.freeze({ nat: Object.freeze({}), filter: Object.freeze({}) })
 
-/** A packet, as a chain sees it. */
+/** The packet fields that rules can match. */
 export interface Packet {
-  /** It belongs to a flow that is open, and is none's first. */
+  /** The packet belongs to an open flow and is not its first. */
   readonly established?: true
   readonly protocol: Protocol
   readonly source: string
@@ -70,18 +75,18 @@ export interface Packet {
   readonly port: number
 }
 
-/** What rules may ask of their host. */
+/** The host state that rules can query. */
 export interface Around {
   readonly now: Micros
   readonly isLocal: (address: string) => boolean
-  /** Whether something of that chance comes true now. */
+  /** Returns true with the given probability. */
   readonly chance: (probability: number) => boolean
-  /** When a source was last remembered under a name; and remembering it now. */
+  /** Read and update the `-m recent` lists. */
   readonly remembered: (name: string, source: string) => Micros | undefined
   readonly remember: (name: string, source: string) => void
 }
 
-/** What a walk through chains came to. `chains` are those it went through, in order: the path of a request for whoever looks. */
+/** The result of traversing chains. `chains` lists those visited, in order, for request tracing. */
 export interface Verdict {
   readonly type: "accept" | "reject" | "drop"
   readonly to: { readonly address: string; readonly port: number } | undefined
@@ -93,8 +98,8 @@ export interface Verdict {
 const ends: readonly Target["type"][] = ["drop", "reject"]
 
 /**
- * Whether root has written rules that may keep packets from processes of this host: only then each packet is judged, also those of open flows.
- * kube-proxy's own chains refuse what is for addresses that no process has.
+ * Whether user-written rules may block packets to this host's processes. Only then is every packet checked, including
+ * those of open flows. kube-proxy's chains are ignored, because they only reject addresses that no process has.
  */
 export function isGuarded({ filter, policies = {} }: Tables): boolean {
   const own = Object.entries(filter).filter(([chain]) => !chain.startsWith("KUBE-"))
@@ -103,14 +108,17 @@ export function isGuarded({ filter, policies = {} }: Tables): boolean {
   )
 }
 
-/** A walk may pass so many chains: kube-proxy's go four deep, and a loop is cut here. */
+/** The maximum jump depth, which stops loops. kube-proxy's chains go four deep. */
 const depthMax = 16
-/** And ask so many rules: who writes chains that lead to each other many times over has packets lost, not the world stopped. */
+/**
+ * The maximum number of rules evaluated per packet. Chains that jump to each other repeatedly drop the packet instead
+ * of hanging the simulation.
+ */
 const rulesMax = 20_000
 
 /**
- * Takes a packet through a chain and those it jumps to, the first rule that decides deciding, as netfilter does (iptables(8)). A packet that
- * was marked before is given as such; `policy` is what becomes of one on which no rule decides.
+ * Runs a packet through a chain and the chains that it jumps to, until a rule decides, as netfilter does (iptables(8)).
+ * `marked` carries a mark from an earlier chain. `policy` applies if no rule decides.
  */
 export function walk(
   chains: Chains,
@@ -142,18 +150,18 @@ export function walk(
   }
 }
 
-/** A packet on its way through chains, and the verdict as it stands. */
+/** The state of one packet's traversal, including the verdict so far. */
 type Course = { -readonly [K in keyof Verdict]: Verdict[K] } & {
   readonly chains: string[]
   readonly packet: Packet
   readonly around: Around
   readonly source: number | undefined
   readonly destination: number | undefined
-  /** Rules so far. */
+  /** The number of rules evaluated so far. */
   asked: number
 }
 
-/** Whether a rule of the chain, or of one that it jumps to, has decided. */
+/** Runs one chain. Returns whether a rule in it, or in a chain that it jumps to, reached a verdict. */
 function through(chain: Chain | undefined, course: Course, depth: number): boolean {
   if (!chain || depth > depthMax) return false
   course.chains.push(chain.name)
@@ -169,7 +177,7 @@ function through(chain: Chain | undefined, course: Course, depth: number): boole
   return false
 }
 
-/** Does what a target says; whether that decides. */
+/** Applies a target, and returns whether it ends the traversal. */
 function obey(target: Target, course: Course): boolean {
   if (target.type === "mark" || target.type === "unmark") {
     course.marked = target.type === "mark"
@@ -208,7 +216,7 @@ export interface Block {
   readonly prefix: number
 }
 
-/** An IPv4 block as numbers; undefined for what is none. */
+/** Parses an IPv4 CIDR into numbers. Returns undefined for invalid input. */
 export const blockOf = memoised((cidr): Block | undefined => {
   const parsed = parseCidr(cidr.includes("/") ? cidr : `${cidr}/32`)
   return parsed?.family === 4
@@ -216,17 +224,20 @@ export const blockOf = memoised((cidr): Block | undefined => {
     : undefined
 })
 
-/** An IPv4 address as a number; undefined for what is none. */
+/** Parses an IPv4 address into a number. Returns undefined for invalid input. */
 export const numberOf = memoised((address) => (address.includes("/") ? undefined : blockOf(address)?.from))
 
 const lies = (address: number | undefined, { from, size }: Block): boolean =>
   address !== undefined && address >= from && address < from + size
 
-/** A chain as packets walk it. */
+/** A chain prepared for traversal. */
 interface Chain {
   readonly name: string
   readonly table: Chains
-  /** For each single destination that a rule names, the rules that could match it, in their order; and those for all others. Made for the first packet. */
+  /**
+   * The rules that could match each single destination address named in a rule, in order, and the rules for all other
+   * addresses. Built on first use.
+   */
   index:
     | {
         readonly byAddress: ReadonlyMap<number | undefined, readonly LinkedRule[]>
@@ -254,7 +265,10 @@ function indexOf({ name, table }: Chain): NonNullable<Chain["index"]> {
 
 type Addressed = "source" | "notSource" | "destination"
 
-/** A rule with its addresses as numbers, and the chain that it jumps to. It has every field, said or not: an engine reads what always looks the same several times as fast. */
+/**
+ * A rule with numeric addresses and its jump target resolved. Every field is present, even if undefined, because
+ * JavaScript engines read objects of one shape several times faster.
+ */
 type LinkedRule = { readonly [K in keyof Required<Match>]: (K extends Addressed ? Block : Match[K]) | undefined } & {
   readonly target: Target
   readonly remember: string | undefined

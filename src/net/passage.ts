@@ -8,28 +8,28 @@ import type { PolicyDrop } from "./policy-rules.ts"
 import { judge, type Addresses } from "./rules.ts"
 import { isLoopback, wayOf, type Way } from "./ways.ts"
 
-/** What a message to a port of an address carries along, so that hosts on its way can pass it on and its answer finds back. */
+/** The addressing that travels with a packet, so that hosts can forward it and route the reply back. */
 export interface Passage {
   readonly to: Endpoint
-  /** Whom its receiver takes for its source: an address. */
+  /** The source address that the receiver sees. */
   readonly client: string
   /** The flow's number in the connection tracking of the hosts that it passes. */
   readonly flow: number
-  /** The life of the process that sent it. */
+  /** The incarnation of the sending process. */
   readonly incarnation: number
-  /** Hosts that answers must come back through, the one next to the receiver first. */
+  /** The hosts that replies must pass through, nearest to the receiver first. */
   readonly via: readonly HostId[]
-  /** Where it has been, of what is traced. */
+  /** The hops so far, for a traced request. */
   readonly steps?: readonly Step[]
-  /** It goes along a connection that is open: where its server is not there any more, nobody else answers. */
+  /** The packet belongs to an open connection. If its server has exited, no other process may respond. */
   readonly established?: true
-  /** The rules of the host to which it came have let it in: they are asked once. */
+  /** The receiving host's rules have accepted the packet, so they are not checked again. */
   readonly admitted?: true
   /** What its sender needs to retransmit the SYN if a NetworkPolicy drops it on another host. */
   readonly opening?: Opening
 }
 
-/** One attempt to open a connection, and the way that the sender's host chose for it. */
+/** One attempt to open a connection, and the route that the sender's host chose for it. */
 interface Opening {
   readonly source: string
   readonly to: Endpoint
@@ -37,7 +37,7 @@ interface Opening {
   readonly way: Way
 }
 
-/** A host that something passed: when, what its rules made of where it was for, and the chains that they went through. */
+/** One hop of a traced request: the host, the time, the destination after NAT, and the chains traversed. */
 export interface Step {
   readonly host: HostId
   readonly at: Micros
@@ -45,7 +45,7 @@ export interface Step {
   readonly chains: readonly string[]
 }
 
-/** An answer on its way back through hosts that stand between. */
+/** A reply travelling back through intermediate hosts. */
 export interface Relay extends Body {
   readonly type: "relay"
   readonly for: ActorId
@@ -57,10 +57,10 @@ export interface Relay extends Body {
 
 export const isRelay = (body: Body): body is Relay => body.type === "relay"
 
-/** A message may be passed on so often: a loop of routes ends here, as a packet's time to live does. */
+/** The hop limit, which ends routing loops like an IP packet's TTL. */
 const passedMax = 8
 
-/** The names under one of which a process of this host may have claimed a port. */
+/** The binding names under which a process on this host may be listening for an endpoint. */
 export function namesOf(
   { places }: FabricState,
   host: HostId,
@@ -75,17 +75,23 @@ export function namesOf(
   ]
 }
 
-/** Where a message goes that came to a host and that nobody there has claimed. */
+/** The forwarding decision for a packet that was not delivered to a local process. */
 export type Onward =
   | { readonly type: "on"; readonly host: HostId; readonly passage: Passage; readonly chains: readonly string[] }
-  /** It is for a process of this very host, which its rules may have to be asked about first. */
+  /** The packet is for a local process, and has now passed the host's rules. */
   | { readonly type: "admitted"; readonly passage: Passage }
-  /** It is for this very host, where nobody takes it; or a rule rejects it. Its sender is refused. */
+  /**
+   * The packet is for this host but has no listener ("refused"), or a rule rejected it. Either way, the sender is
+   * refused.
+   */
   | { readonly type: "refused" | "rejected" }
   | { readonly type: "unreachable" }
   | { readonly type: "lost"; readonly drop?: PolicyDrop }
 
-/** Takes a message on its way through a host's rules and routes. Answers come back through a host that changed whom it is for or from. */
+/**
+ * Runs an incoming packet through a host's rules and routes. If the host rewrites its source or destination, replies
+ * must return through this host.
+ */
 export function onwardOf(stack: Context, passage: Passage): Onward {
   const { to, client, via, flow } = passage
   const way: Way = wayOf(stack, flow, client, to, { passing: true })
@@ -114,7 +120,10 @@ export function onwardOf(stack: Context, passage: Passage): Onward {
 export const redirected = (before: Passage, after: Passage): Addresses | undefined =>
   before.to.address === after.to.address ? undefined : [after.client, after.to.address]
 
-/** Sends a message to a host's stack; false where the network drops it. `hops` one-way trips pass before it is there; a lost one costs TCP's wait. */
+/**
+ * Sends a message to a host's network stack, and returns false if the network drops it. It takes `hops` one-way trips,
+ * plus TCP's retransmission delay for each loss.
+ */
 export function sendTo(
   context: Context,
   host: HostId,
@@ -135,7 +144,7 @@ export function sendTo(
   return true
 }
 
-/** Sends an answer back to a process, by way of the hosts between. Lost where the network drops it. */
+/** Sends a reply to a process through the intermediate hosts. The network may drop it. */
 export function sendBack(
   context: Context,
   to: ActorId,
@@ -155,7 +164,7 @@ export function sendBack(
   context.send(stackOf(next), 0, at, relay)
 }
 
-/** A host between passes an answer on. */
+/** Forwards a reply on an intermediate host. */
 export function passBack(stack: Context, { for: to, incarnation, flow, via, body }: Relay): void {
   noteFlow(stack, flow, "over")
   sendBack(stack, to, { incarnation, flow, via }, body, 0)

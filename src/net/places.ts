@@ -4,13 +4,13 @@ import { Table } from "../base/table.ts"
 import type { Micros } from "../base/time.ts"
 import { actorId, type ActorId, type Context, type HostId, type HostSpec } from "../sim/types.ts"
 
-/** The least and the usual time of one hop; jitter is uniform around the usual time. Microseconds. */
+/** The minimum and typical latency of one hop, in microseconds. Jitter is uniform around the typical value. */
 export interface Latency {
   readonly floor: Micros
   readonly typical: Micros
 }
 
-/** Hops by distance. `edge` is any hop to or from a host of no zone: the laptop, clients. */
+/** Latencies by distance. `edge` is any hop to or from a host without a zone, such as the laptop or clients. */
 export interface Latencies {
   readonly loopback: Latency
   readonly rack: Latency
@@ -25,7 +25,7 @@ export const defaultLatencies: Latencies = deepFreeze({
   edge: { floor: 4_000 as Micros, typical: 5_000 as Micros },
 })
 
-/** What a rule does to what it matches. Loss, duplication and reordering are chances in percent. */
+/** A fault's effect on matching packets. Loss, duplication and reordering are probabilities in percent. */
 export type Effect =
   | { readonly type: "partition" }
   | { readonly type: "latency"; readonly extraMicros: Micros; readonly jitterMicros: Micros }
@@ -33,7 +33,10 @@ export type Effect =
   | { readonly type: "duplicate"; readonly percent: number }
   | { readonly type: "reorder"; readonly percent: number; readonly byMicros: Micros }
 
-/** A fault on links. An end is a list of host names, zone names, or "*"; `oneWay` leaves the other direction alone. */
+/**
+ * A network fault. Each end is a list of host names, zone names or "*". With `oneWay`, the reverse direction is
+ * unaffected.
+ */
 export interface Rule {
   readonly id: string
   readonly from: readonly string[]
@@ -44,7 +47,10 @@ export interface Rule {
   readonly effect: Effect
 }
 
-/** One line of the routing table. Without `via` the block is attached: its addresses are this host's interfaces, or nobody's. */
+/**
+ * A routing table entry. Without `via` the CIDR is on-link: each address is either one of this host's interfaces or
+ * unreachable.
+ */
 export interface Route {
   /** CIDR */
   readonly to: string
@@ -53,16 +59,16 @@ export interface Route {
   readonly device: string
 }
 
-/** Where a host is. `zone` is empty for a host outside the datacenter. */
+/** A host's location. `zone` is empty for a host outside the datacenter. */
 export interface Place {
   readonly name: string
   readonly address: string
   readonly zone: string
 }
 
-/** The network's replicated memory: the same in every shard, changed by inputs only. */
+/** The network's state. It is identical in every shard, and only inputs change it. */
 export interface FabricState {
-  /** By host number minus one: of all that there ever were. */
+  /** Every host that has ever existed, indexed by host number minus one. */
   places: readonly Place[]
   readonly addresses: Table<string, HostId>
   rules: readonly Rule[]
@@ -71,10 +77,9 @@ export interface FabricState {
   readonly latencies: Latencies
 }
 
-/** The fabric's state, as its owner sees it. */
 export const fabricOf = (context: Context): FabricState => context.fabric as FabricState
 
-/** The host that has this address, or whose fact `block` is the /24 around it. */
+/** The host that has this address, or whose `block` fact is the /24 that contains it. */
 export const hostAt = (context: Context, address: string): HostId | undefined =>
   fabricOf(context).addresses.get(address) ?? fabricOf(context).addresses.get(address.replace(/\d+$/, "0/24"))
 
@@ -88,8 +93,8 @@ export function latencyBetween(state: FabricState, from: HostId, to: HostId): La
 }
 
 /**
- * The least time of a hop between two hosts, wherever they are: how far shards may run apart. Two hosts never have less, those that are
- * added to a running world included: {@link latencyBetween} knows a rack, two zones and the edge, and faults only add.
+ * The minimum latency between any two hosts, which is how far shards may run ahead of each other. It also holds for
+ * hosts added later, because {@link latencyBetween} has only these three classes and faults only add latency.
  */
 export const floorBetweenHosts = ({ rack, zone, edge }: Latencies): Micros =>
   Math.min(rack.floor, zone.floor, edge.floor) as Micros
@@ -110,7 +115,7 @@ export function initialState(hosts: readonly HostSpec[], latencies: Latencies): 
   }
 }
 
-/** One more host has a place: that of the next number. */
+/** Adds a host, with the next host number. */
 export function addPlace(state: FabricState, spec: HostSpec): void {
   const place = placeOf(spec)
   state.places = deepFreeze([...state.places, place])
@@ -128,5 +133,5 @@ const text = (facts: JsonObject, key: string): string => {
   return typeof value === "string" ? value : ""
 }
 
-/** The address to which a packet for "whatever listens on that host" goes. */
+/** The actor ID of a host's network stack, which dispatches packets to listeners. */
 export const stackOf = (host: HostId): ActorId => actorId(host, 0)

@@ -19,7 +19,7 @@ import {
 import type { Chains, Rule } from "./netfilter.ts"
 import type { Route, Rule as Fault } from "./places.ts"
 
-/** A machine's process that does what it is told and keeps what it hears. */
+/** Makes a test process run a callback. */
 interface Told extends Body {
   readonly do: (context: Context) => void
 }
@@ -31,7 +31,7 @@ interface Peer {
 const hear = (state: Peer, context: Context, what: string): void =>
   void (state.got = Object.freeze([...state.got, Object.freeze([context.now, what] as const)]))
 
-/** Serves port 80 of its Pod's address and UDP port 53; its name is its answer. */
+/** Serves TCP port 80 and UDP port 53 on its Pod's address, and responds with its name. */
 const pod: Program<Peer> = {
   name: "pod",
   start(context, config) {
@@ -121,7 +121,7 @@ class Network {
   }
 }
 
-/** What kube-proxy writes for a Service with these endpoints, as far as it matters here. */
+/** A simplified version of kube-proxy's rules for a Service with these endpoints. */
 function chainsFor(endpoints: readonly string[], nodePort?: number): { readonly nat: Chains; readonly filter: Chains } {
   const service: readonly Rule[] = endpoints.map((_, i) => ({
     match: i < endpoints.length - 1 ? { probability: 1 / (endpoints.length - i) } : {},
@@ -173,16 +173,16 @@ function chainsFor(endpoints: readonly string[], nodePort?: number): { readonly 
 }
 
 describe("packets between Pods", () => {
-  it("go by the routing table to the Pod of another node, which sees its asker's own address", () => {
+  it("are routed to a Pod on another node, which sees the client's address", () => {
     const net = new Network()
     expect(net.ask(1, "10.244.2.2")).toEqual(["answer of pod-2"])
     expect(net.heard(2)).toEqual(["asked by 10.244.1.2"])
   })
 
-  it("stay on the node where the Pod is there", () =>
+  it("stay on the node if the destination Pod is local", () =>
     expect(new Network().ask(2, "10.244.2.2")).toEqual(["asked by 10.244.2.2", "answer of pod-2"]))
 
-  it("are refused where nobody listens on the port, have no route to an address that nobody has, and are lost without a route", () => {
+  it("are refused by a closed port, cannot reach an unused address, and are lost without a route", () => {
     const net = new Network()
     expect(net.ask(1, "10.244.2.2", 81)).toEqual(["dial tcp 10.244.2.2:81: connect: connection refused"])
     expect(net.ask(1, "10.244.1.9")).toEqual(["dial tcp 10.244.1.9:80: connect: no route to host"])
@@ -191,7 +191,7 @@ describe("packets between Pods", () => {
     expect(net.ask(1, "10.244.2.2")).toEqual([])
   })
 
-  it("take the narrowest route, and the next one where that is taken away", () => {
+  it("take the most specific route, and the next one when it is removed", () => {
     const ways = (net: Network): readonly (string | undefined)[] => {
       const found: (string | undefined)[] = []
       net.on(
@@ -215,12 +215,12 @@ describe("packets between Pods", () => {
     expect(ways(net)).toEqual(["10.244.0.0/16", "10.244.0.0/16", "10.0.0.0/8", undefined])
   })
 
-  it("have no route to a Pod whose sandbox is gone, though its process may still be ending", () => {
+  it("cannot reach a Pod whose sandbox is gone, even if its process is still running", () => {
     const net = new Network().on(2, (context) => void removeInterface(context, "10.244.2.2"))
     expect(net.ask(1, "10.244.2.2", 81)).toEqual(["dial tcp 10.244.2.2:81: connect: no route to host"])
   })
 
-  it("open again while a partition lasts", () => {
+  it("retransmit the SYN during a partition", () => {
     const net = new Network()
     net.fault({ from: ["node-1"], to: ["node-2"], effect: { type: "partition" } })
     net.on(
@@ -238,8 +238,8 @@ describe("packets between Pods", () => {
   })
 })
 
-describe("rules", () => {
-  it("send what is for a Service to its endpoints, about as often to each", () => {
+describe("netfilter rules", () => {
+  it("spread a Service's traffic about evenly over its endpoints", () => {
     const net = new Network()
     net.on(1, (context) => setTables(context, chainsFor(["10.244.1.2", "10.244.2.2"])))
     const answers = Array.from({ length: 60 }, () => net.ask(1, "10.96.0.9").at(-1))
@@ -248,7 +248,7 @@ describe("rules", () => {
     expect(away).toBeLessThan(45)
   })
 
-  it("that lead to each other without an end lose packets, and hold nobody up", () => {
+  it("that jump in a loop drop the packet instead of hanging", () => {
     const round: Rule = { match: {}, target: { type: "jump", chain: "ROUND" } }
     const net = new Network().on(1, (context) =>
       setTables(context, { nat: {}, filter: { FORWARD: [round], ROUND: Array.from({ length: 10 }, () => round) } }),
@@ -256,12 +256,12 @@ describe("rules", () => {
     expect(net.ask(1, "10.244.2.2")).toEqual([])
   })
 
-  it("refuse at once where a Service has no endpoints", () => {
+  it("reject a connection at once if a Service has no endpoints", () => {
     const net = new Network().on(1, (context) => setTables(context, chainsFor([])))
     expect(net.ask(1, "10.96.0.9")).toEqual(["dial tcp 10.96.0.9:80: connect: connection refused"])
   })
 
-  it("of the node that was asked pass a NodePort on to another node's Pod, as their own, and the answer comes back through it", () => {
+  it("forward a NodePort to a Pod on another node with masquerading, and route the reply back", () => {
     const net = new Network().on(1, (context) => setTables(context, chainsFor(["10.244.2.2"], 30080)))
     expect(net.ask(3, "10.0.16.1", 30080, "10.0.16.3")).toEqual(["answer of pod-2"])
     expect(net.heard(2)).toEqual(["asked by 10.0.16.1"])
@@ -270,12 +270,12 @@ describe("rules", () => {
     ])
   })
 
-  it("of a node that others are routed through work for them", () => {
+  it("apply to traffic routed through the node", () => {
     const net = new Network().on(1, (context) => setTables(context, chainsFor(["10.244.2.2"])))
     expect(net.ask(3, "10.96.0.9", 80, "10.0.16.3")).toEqual(["answer of pod-2"])
   })
 
-  it("are gone when the machine has been down", () => {
+  it("are lost when the machine restarts", () => {
     const net = new Network().on(1, (context) => setTables(context, chainsFor(["10.244.2.2"])))
     net.world.input(actorId(1 as HostId, 0), { type: "host/restart" } as Body)
     net.world.run((net.world.now + seconds(10)) as Micros)
@@ -283,7 +283,7 @@ describe("rules", () => {
   })
 })
 
-it("a datagram is answered, refused where nobody listens, and lost where nobody is", () => {
+it("a datagram gets a reply, is refused by a closed port, and is lost at an unused address", () => {
   const net = new Network()
   for (const [address, port] of [
     ["10.244.2.2", 53],

@@ -1,6 +1,6 @@
 import type { Body } from "../sim/types.ts"
 
-/** What a client sends up a `portforward` stream: one request for a port of the Pod. `id` is the client's own number for it. */
+/** A client's message on a `portforward` stream: one request to a port of the Pod. The client chooses `id`. */
 export interface Forward {
   readonly type: "forward"
   readonly id: number
@@ -8,7 +8,7 @@ export interface Forward {
   readonly request: Body
 }
 
-/** What the kubelet sends back: the container's response, or why the port could not be reached. */
+/** The kubelet's reply: the container's response, or why the port could not be reached. */
 export type Forwarded =
   | { readonly type: "forwarded"; readonly id: number; readonly result: Body }
   | { readonly type: "forward failed"; readonly id: number; readonly message: string }

@@ -5,7 +5,7 @@ const pods = parseResolvConf(
   "search default.svc.cluster.local svc.cluster.local cluster.local\nnameserver 10.96.0.10\noptions ndots:5\n",
 )
 
-it("reads what /etc/resolv.conf says", () => {
+it("parses /etc/resolv.conf", () => {
   expect(pods).toEqual({
     servers: ["10.96.0.10"],
     search: ["default.svc.cluster.local", "svc.cluster.local", "cluster.local"],
@@ -19,7 +19,7 @@ it("reads what /etc/resolv.conf says", () => {
   expect(parseResolvConf("")).toEqual({ servers: [], search: [], ndots: 1 })
 })
 
-it("tries a name with few dots in the search list first, and one with many by itself", () => {
+it("tries the search list first unless the name has at least ndots dots", () => {
   expect(candidatesOf("web", pods)).toEqual([
     "web.default.svc.cluster.local",
     "web.svc.cluster.local",

@@ -24,26 +24,26 @@ import { letsOn } from "./ways.ts"
 import { handshakeFailure } from "./tls.ts"
 import { instantAt, type Instant } from "../base/instant.ts"
 
-/** A request that is being served: give it back with the answer. */
+/** Identifies a request or stream. A server passes it to `respond`. */
 export interface Handle {
   readonly connection: string
   readonly stream: number
 }
 
-/** What the network has for a process. A reply carries back the caller's tag, never a continuation. */
+/** A network event for a process. A reply carries the caller's tag rather than a callback. */
 export type Delivery =
   | { readonly type: "request"; readonly handle: Handle; readonly payload: unknown; readonly peer: ActorId }
-  /** `more`: it is the head of a stream, which stays open. */
+  /** `more` means that this is the head of a stream, which stays open. */
   | { readonly type: "response"; readonly tag: unknown; readonly payload: unknown; readonly more: boolean }
   | { readonly type: "chunk"; readonly tag: unknown; readonly items: readonly unknown[] }
   | { readonly type: "ended"; readonly tag: unknown }
   | { readonly type: "failed"; readonly tag: unknown; readonly error: NetError }
-  /** The client of a stream that is being served has something more to say. */
+  /** More data from the client of a stream. */
   | { readonly type: "upload"; readonly handle: Handle; readonly items: readonly unknown[] }
   | { readonly type: "cancelled"; readonly handle: Handle }
   | { readonly type: "broken"; readonly connection: string; readonly error: NetError }
 
-/** What comes to the client of a call or stream. */
+/** The deliveries that the client of a call or stream receives. */
 export type Reply = Extract<Delivery, { readonly tag: unknown }>
 
 interface NetTimer extends Body {
@@ -60,10 +60,10 @@ interface NetTimer extends Body {
   readonly sentAt?: Micros
 }
 
-/** Serves a port of this host. False where another process has it. */
+/** Listens on a TCP port of this host. Returns false if another process has bound it. */
 export const listen = (context: Context, port: number): boolean => context.bind(`tcp/${port}`)
 
-/** Calls the peer; the answer comes as "response" or "failed" with `tag`, at the latest after `timeout`. */
+/** Sends a request. A "response" or "failed" delivery with `tag` arrives within `timeout`. */
 export function call(
   context: Context,
   net: Sockets,
@@ -75,7 +75,10 @@ export function call(
   return begin(context, net, connection, payload, { tag, streaming: false, timeout })
 }
 
-/** Opens a stream (a watch): one "response" with its head, then, where there is `more`, chunks until "ended" or "failed". `timeout` is for the head. */
+/**
+ * Opens a stream, such as a watch. It yields one "response" with its head and then, if that has `more`, chunks until
+ * "ended" or "failed". `timeout` applies only to the head.
+ */
 export function stream(
   context: Context,
   net: Sockets,
@@ -87,25 +90,27 @@ export function stream(
   return begin(context, net, connection, payload, { tag, streaming: true, timeout })
 }
 
-/** Sends something more to whoever serves a stream, which comes there as "upload": standard input. Nothing, where the stream has ended. */
+/**
+ * Sends more data, such as standard input, to a stream's server as an "upload". Does nothing if the stream has ended.
+ */
 export function upload(context: Context, net: Sockets, handle: Handle, items: readonly unknown[]): void {
   if (net.calls.has(handle.stream))
     transmit(context, net, handle.connection, { type: "upload", stream: handle.stream, items })
 }
 
-/** Forgets a call or ends a stream from the client's side; nothing more is delivered for it. */
+/** Cancels a call or stream from the client's side. Nothing more is delivered for it. */
 export function cancel(context: Context, net: Sockets, handle: Handle): void {
   if (!net.calls.delete(handle.stream)) return
   context.cancel(deadlineOf(handle.stream))
   transmit(context, net, handle.connection, { type: "cancel", stream: handle.stream })
 }
 
-/** The same for all calls and streams whose tag is meant. */
+/** Cancels all calls and streams whose tag matches. */
 export function cancelWhere(context: Context, net: Sockets, isMeant: (tag: unknown) => boolean): void {
   for (const own of net.calls.values()) if (isMeant(own.tag)) cancel(context, net, own)
 }
 
-/** Answers a request. For a stream this is the head, and `more` keeps it open. */
+/** Sends a response. For a stream this is the head, and "more" keeps it open. */
 export function respond(
   context: Context,
   net: Sockets,
@@ -123,7 +128,7 @@ export function respond(
   })
 }
 
-/** Sends a piece of a stream: all changes of one instant in one message. */
+/** Sends one chunk of a stream, such as all the changes of one instant. */
 export function push(context: Context, net: Sockets, handle: Handle, items: readonly unknown[]): void {
   if (net.serving.has(keyOf(handle)))
     transmit(context, net, handle.connection, { type: "chunk", stream: handle.stream, items })
@@ -135,7 +140,7 @@ export function end(context: Context, net: Sockets, handle: Handle): void {
     transmit(context, net, handle.connection, { type: "end", stream: handle.stream })
 }
 
-/** Closes a connection from this side; outstanding calls on it are forgotten. */
+/** Closes a connection and discards its outstanding calls. */
 export function hangUp(
   context: Context,
   net: Sockets,
@@ -147,13 +152,16 @@ export function hangUp(
   forget(context, net, connection)
 }
 
-/** What the network makes of an event's body: deliveries in order, or undefined where the body is not the network's. */
+/**
+ * Handles a network packet or timer, and returns the resulting deliveries in order. Returns undefined for any other
+ * event.
+ */
 export function receive(context: Context, net: Sockets, body: Body): readonly Delivery[] | undefined {
   if (isPacket(body)) return onPacket(context, net, body)
   return body.type.startsWith("net/") ? onTimer(context, net, body as NetTimer) : undefined
 }
 
-/** Under which a server knows a request: numbers are its clients' own. */
+/** A server's key for a request. Stream numbers are unique only per client. */
 const keyOf = ({ connection, stream: number }: Handle): string => `${connection}/${number}`
 const deadlineOf = (call: number): string => `deadline/${call}`
 
@@ -183,7 +191,7 @@ function onPacket(context: Context, net: Sockets, packet: Packet): readonly Deli
   if (frame.type === "open") return onOpen(context, net, packet, frame)
   const connection = net.connections.get(id)
   if (!connection) {
-    // The peer still believes in a connection that this process has given up.
+    // The peer is still using a connection that this process has closed.
     if (frame.type !== "close")
       sendClose(context, id, packet.source, packet.sourceIncarnation, {
         code: "reset",
@@ -198,7 +206,7 @@ function onPacket(context: Context, net: Sockets, packet: Packet): readonly Deli
   return onFrame(context, net, packet, frame)
 }
 
-/** Whether this host's rules let in what comes on a connection. */
+/** Whether this host's rules accept incoming packets on a connection. */
 function hears(context: Context, net: Sockets, connection: Connection): boolean {
   const { role, client, target, deaf } = connection
   const isClient = role === "client"
@@ -349,11 +357,15 @@ function onDeadline(context: Context, net: Sockets, timer: NetTimer): readonly D
   return [{ type: "failed", tag: waiting.tag, error: { code: "deadline", message: "context deadline exceeded" } }]
 }
 
-/** Nothing was read for long: a client asks with a ping; a server, whose live clients would have asked, lets go. */
+/**
+ * Handles an idle connection. A client sends a ping. A server closes it, because a live client would have pinged by
+ * now.
+ */
 function onIdle(context: Context, net: Sockets, connection: Connection): readonly Delivery[] {
   const { id, role, lastReadAt, lastSentAt } = connection
   if (context.now < lastReadAt + (role === "client" ? pingAfter : serverIdleMax)) {
-    // A client that only listens acknowledges what it reads (HTTP/2's window updates), so that its server knows it is there.
+    // A client that only receives still sends acknowledgements (HTTP/2 window updates), so its server knows that it is
+    // alive.
     if (role === "client" && context.now >= lastSentAt + pingAfter) transmit(context, net, id, { type: "ping" })
     return rearm(context, connection)
   }
@@ -369,7 +381,7 @@ function rearm(context: Context, { id, role, lastReadAt }: Connection): readonly
   return []
 }
 
-/** The connection is gone: every call on it fails, every request that was served on it is cancelled. */
+/** Handles a broken connection: its outgoing calls fail, and its incoming requests are cancelled. */
 function broken(context: Context, net: Sockets, id: string, error: NetError): readonly Delivery[] {
   const { calls, served } = forget(context, net, id)
   return [

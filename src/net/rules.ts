@@ -2,7 +2,7 @@ import type { Micros } from "../base/time.ts"
 import type { Context, HostId } from "../sim/types.ts"
 import { fabricOf, latencyBetween, type FabricState, type Rule } from "./places.ts"
 
-/** What happens to one message that is sent now. */
+/** Whether a message is delivered, and with what delay. */
 export type Verdict =
   | { readonly type: "pass"; readonly micros: Micros; readonly losses: number; readonly duplicateMicros?: Micros }
   | { readonly type: "drop"; readonly rule: string }
@@ -10,12 +10,15 @@ export type Verdict =
 /** The source and destination IP of a packet, for rules between Pods. */
 export type Addresses = readonly [source: string, destination: string]
 
-/** A message that is lost so often in a row is dropped, as by a partition: who resends it later finds the link as it is then. */
+/**
+ * A message that is lost this many times in a row is dropped, as in a partition. A later retransmission sees the link's
+ * state at that time.
+ */
 const lossesMax = 10
 
 /**
- * Judges one message at sending, with draws from the sender's stream: how long the hop takes, how many tries were lost before
- * it (connections retransmit, datagrams are gone), or that a partition drops it.
+ * Decides a message's fate when it is sent, using the sender's random streams. Returns the hop's latency and the number
+ * of lost attempts, or that it is dropped. Connections retransmit after a loss; datagrams do not.
  */
 export function judge(context: Context, to: HostId, addresses?: Addresses): Verdict {
   const state = fabricOf(context)
@@ -71,7 +74,7 @@ function isEnd(state: FabricState, end: readonly string[], host: HostId): boolea
   )
 }
 
-/** Whether anything now drops messages from one host to another: for the picture. */
+/** Whether a partition currently drops messages from one host to another. Used by the diagram. */
 export function isCut(state: FabricState, from: HostId, to: HostId): boolean {
   for (const { effect } of matching(state, from, to)) if (effect.type === "partition") return true
   return false

@@ -9,28 +9,28 @@ import { judge } from "./rules.ts"
 import { letsOn, wayOf } from "./ways.ts"
 import type { ClientTls, ServerTls } from "./tls.ts"
 
-/** Why a connection or call failed, in the words a Go client would print. */
+/** Why a connection or call failed, with the message that a Go client would print. */
 export interface NetError {
   readonly code: "refused" | "timeout" | "reset" | "lost" | "deadline" | "closed" | "unreachable" | "tls"
   readonly message: string
 }
 
-/** What travels on a connection. `stream` numbers the client's calls, as in HTTP/2. */
+/** The unit of data on a connection. `stream` numbers the client's calls, as in HTTP/2. */
 export type Frame =
   | { readonly type: "open"; readonly passage: Passage; readonly tls?: ClientTls }
-  /** By way of which hosts it comes, the next one first. */
+  /** `via` lists the intermediate hosts, nearest first. */
   | { readonly type: "accept"; readonly via: readonly HostId[] }
   | { readonly type: "request"; readonly stream: number; readonly payload: unknown }
   | { readonly type: "response"; readonly stream: number; readonly payload: unknown; readonly more?: true }
   | { readonly type: "chunk"; readonly stream: number; readonly items: readonly unknown[] }
-  /** The other way: from the client of a stream. */
+  /** Data from the client of a stream to its server. */
   | { readonly type: "upload"; readonly stream: number; readonly items: readonly unknown[] }
   | { readonly type: "end"; readonly stream: number }
   | { readonly type: "cancel"; readonly stream: number }
   | { readonly type: "ping" | "pong" }
   | { readonly type: "close"; readonly error: NetError }
 
-/** One frame on its way. */
+/** A frame in flight. */
 export interface Packet extends Body {
   readonly type: "packet"
   readonly connection: string
@@ -40,33 +40,36 @@ export interface Packet extends Body {
   readonly frame: Frame
 }
 
-/** One end of a connection: in order, exactly once, or broken. Replaced in the table. */
+/**
+ * One end of a connection, which delivers frames in order and exactly once, or breaks. Updates replace the record in
+ * its table.
+ */
 export interface Connection {
   readonly id: string
   readonly role: "client" | "server"
   readonly state: "opening" | "open"
   readonly address: string
   readonly port: number
-  /** Its number in the connection tracking of the host that began it; 0 at the other end. */
+  /** The conntrack flow number on the client's host. 0 at the server's end. */
   readonly flow: number
-  /** Its ends as this one sees them: who opened it, and where this host's rules sent it. */
+  /** The client's address and the destination after NAT, as seen from this end. */
   readonly client: Place
   readonly target: Place
-  /** Hosts that stand between because they changed whom it is for or from, the next one first; and its number in their connection tracking. */
+  /** The intermediate hosts that apply NAT, nearest first, and the connection's flow number on those hosts. */
   readonly via: readonly HostId[]
   readonly passedAs: number
-  /** Rules have dropped something that came on it: what comes behind is not heard either, as TCP keeps the order. */
+  /** A rule has dropped an incoming frame. Later frames are dropped too, because TCP delivers in order. */
   readonly deaf?: true
-  /** What the client brought to the TLS handshake. */
+  /** The client's TLS settings from the handshake. */
   readonly tls?: ClientTls
   readonly peer: ActorId
   readonly peerIncarnation: number
-  /** When something was last read and sent, to {@link quietMin}. */
+  /** When a frame was last read and sent, with a precision of {@link activityPrecision}. */
   readonly lastReadAt: Micros
   readonly lastSentAt: Micros
-  /** Nothing that is sent later may arrive before this: TCP keeps the order whatever the jitter. */
+  /** Later frames must arrive after this time, because TCP preserves order despite jitter. */
   readonly arrivalFloor: Micros
-  /** Frames that a partition holds back, each with what made them, and how often they were tried again. */
+  /** Frames blocked by a partition, with their causes, and the number of retransmissions so far. */
   readonly blocked: readonly Blocked[]
   readonly retries: number
 }
@@ -78,18 +81,18 @@ export interface Blocked {
   readonly causes: readonly EventId[]
 }
 
-/** A frame on its way through hosts that stand between. */
+/** A frame being forwarded through intermediate hosts. */
 export interface Passing extends Body {
   readonly type: "passing"
   readonly packet: Packet
   readonly for: ActorId
   readonly incarnation: number
   readonly flow: number
-  /** The hosts behind the next one. */
+  /** The remaining hosts after the next one. */
   readonly via: readonly HostId[]
 }
 
-/** A call of the client side. */
+/** An outstanding call, on the client's side. */
 export interface Call {
   readonly connection: string
   readonly stream: number
@@ -97,13 +100,13 @@ export interface Call {
   readonly streaming: boolean
 }
 
-/** The network memory of a process: field `net` of its state. */
+/** A process's network state, stored in the `net` field of its state. */
 export interface Sockets {
   next: number
-  /** The number of the next call, on whichever connection. */
+  /** The next stream number, shared by all connections. */
   nextStream: number
   readonly connections: Table<string, Connection>
-  /** Calls that wait, by their numbers. */
+  /** Outstanding calls, by stream number. */
   readonly calls: Table<number, Call>
   /** Requests that this process serves, by connection and stream. */
   readonly serving: Table<string, number>
@@ -127,7 +130,10 @@ export const noSockets = (): Sockets => ({
   serving: new Table(),
 })
 
-/** Nobody answered. The machines' own name server never does, so a name that is not a machine's ends so too. */
+/**
+ * The error for a dial timeout. The machines' name server never responds, so a name that is not a machine's also times
+ * out.
+ */
 export const dialTimeoutOf = ({ address, port }: Pick<Connection, "address" | "port">): NetError => ({
   code: "timeout",
   message: /^[\d.]*$/.test(address)
@@ -139,29 +145,29 @@ export const isPacket = (body: Body): body is Packet => body.type === "packet"
 
 /** Go's dialer: 30 s. */
 const dialTimeout = seconds(30)
-/** client-go's HTTP/2 health check: a ping after 30 s without a frame, 15 s for its answer. */
+/** client-go's HTTP/2 health check: a ping after 30 s without a frame, with a 15 s timeout. */
 export const pingAfter = seconds(30)
 export const pingTimeout = seconds(15)
-/** Nobody asks more exactly than this how long a connection has been quiet: its record is not made anew for each frame. */
+/** The precision of a connection's activity timestamps, so that its record is not replaced for every frame. */
 export const quietMin = millis(500)
 /** Go's server-side TCP keep-alive: 15 s idle and 9 probes of 15 s; live clients send a ping long before. */
 export const serverIdleMax = seconds(150)
-/** A host's own rules reject at once; that an attached neighbour has no such address shows after three seconds. */
+/** A local rule rejects almost immediately. An unused on-link address is reported after three seconds. */
 const rejectedMicros = 40
 const unreachableMicros = seconds(3)
-/** TCP's first retransmission time; it doubles up to the second value. */
+/** TCP's initial retransmission timeout. It doubles up to `retryMax`. */
 export const retryFirst = millis(200)
 const retryMax = seconds(120)
-/** TCP's wait for the answer to an opening; it doubles. */
+/** TCP's initial SYN retransmission timeout. It doubles with each retry. */
 const synFirst = seconds(1)
 /** Linux gives up after 15 retransmissions. */
 const retriesMax = 15
-/** What a partition may hold back on one connection before it is given up. */
+/** The number of blocked frames at which a connection breaks. */
 const blockedMax = 1_000
 
 /**
- * Starts to connect to a port, through this host's rules and routes; calls made meanwhile wait. Fails later with "refused", "unreachable" or
- * "timeout". `source` is the address of the Pod that dials; without it the host does.
+ * Starts connecting to a port, through this host's rules and routes. Calls made in the meantime are queued. It may fail
+ * later with "refused", "unreachable" or "timeout". `source` is the dialling Pod's address, and defaults to the host's.
  */
 export function dial(
   context: Context,
@@ -208,7 +214,7 @@ export function dial(
   return id
 }
 
-/** Sends the opening, and again after 1, 3, 7 … s as long as nobody answers, as TCP does with its SYN. */
+/** Sends the SYN, and retransmits it after 1, 3, 7 … s until there is a reply, as TCP does. */
 function knock(context: Context, net: Sockets, id: string): void {
   const connection = net.connections.get(id)
   if (!connection) return
@@ -236,14 +242,14 @@ export function put(net: Sockets, connection: Connection): void {
   net.connections.set(connection.id, connection)
 }
 
-/** Sends a frame, or holds it back behind what a partition blocks. */
+/** Sends a frame, or queues it behind frames that a partition blocks. */
 export function transmit(context: Context, net: Sockets, id: string, frame: Frame): void {
   const connection = net.connections.get(id)
   if (!connection) return
   if (connection.blocked.length > 0 || connection.state === "opening") return holdBack(context, net, connection, frame)
   const arrival = post(context, connection, frame)
   if (arrival !== undefined) {
-    // Within a host all takes the same time, and nothing overtakes.
+    // Latency within a host is constant, so frames cannot be reordered.
     const isNear = connection.via.length === 0 && hostOf(connection.peer) === context.host
     if (!isNear || context.now >= connection.lastSentAt + quietMin)
       put(net, { ...connection, arrivalFloor: arrival, lastSentAt: context.now })
@@ -270,7 +276,7 @@ function holdBack(context: Context, net: Sockets, connection: Connection, frame:
     )
 }
 
-/** Sends what was held back, as far as the network lets it. Gives up after TCP's number of tries. */
+/** Retransmits the blocked frames that the network now allows. Gives up after TCP's retry limit. */
 export function retry(context: Context, net: Sockets, id: string): "open" | "given up" {
   const connection = net.connections.get(id)
   if (!connection) return "open"
@@ -295,7 +301,7 @@ export function retry(context: Context, net: Sockets, id: string): "open" | "giv
   return "open"
 }
 
-/** What was held back is still because of what made it, not of the clock that tries again. */
+/** Sends a blocked frame, attributed to its original causes rather than the retry timer. */
 function postBlocked(context: Context, connection: Connection, { frame, causes }: Blocked): Micros | undefined {
   let arrival: Micros | undefined
   context.onBehalf(causes, () => (arrival = post(context, connection, frame)))
@@ -307,7 +313,10 @@ function armRetry(context: Context, id: string, retries: number): void {
   context.timer(`retry/${id}`, (context.now + wait) as Micros, { type: "net/retry", connection: id } as Body)
 }
 
-/** Puts one frame on the wire; gives its arrival, or undefined where a partition drops it. Lost tries cost retransmission time. */
+/**
+ * Sends one frame and returns its arrival time, or undefined if it is dropped. Each lost attempt adds a retransmission
+ * delay.
+ */
 function post(context: Context, connection: Connection, frame: Frame): Micros | undefined {
   const packet: Packet = {
     type: "packet",
@@ -347,7 +356,10 @@ function post(context: Context, connection: Connection, frame: Frame): Micros | 
   return at
 }
 
-/** A reset from a host's own stack, for a connection that no process there has. Lost if the network drops it. */
+/**
+ * Sends a close or reset from a host's network stack, for a connection that no process there owns. The network may drop
+ * it.
+ */
 export function sendClose(
   stack: Context,
   connection: string,
@@ -369,12 +381,12 @@ export function sendClose(
   stack.send(to, incarnation, Math.max(stack.now + verdict.micros, notBefore) as Micros, packet)
 }
 
-/** A process has ended: the operating system closes its connections. */
+/** Closes the connections of a process that has exited, as the operating system does. */
 export function closeAll(stack: Context, net: Sockets): void {
   const error: NetError = { code: "closed", message: "EOF" }
   for (const { id, peer, peerIncarnation, state, arrivalFloor, flow } of net.connections.values()) {
     noteFlow(stack, flow, "over")
-    // What was sent before arrives before.
+    // The close arrives after all frames sent earlier.
     if (state === "open") sendClose(stack, id, peer, peerIncarnation, error, (arrivalFloor + 1) as Micros)
   }
 }

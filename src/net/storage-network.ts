@@ -50,7 +50,7 @@ function send(context: Context, to: ActorId, body: Body): void {
   context.send(to, 0, plus(context.now, storageLatency), body)
 }
 
-/** The host starts the process that takes such messages when the first one arrives. */
+/** The host starts the process that handles these messages when the first one arrives. */
 export const sendToHost = (context: Context, host: HostId, body: StorageRequest | VolumeNotice): void =>
   send(context, actorId(host, 0), body)
 

@@ -23,7 +23,7 @@ export interface TlsHello {
   readonly serverName?: string
 }
 
-/** A server that takes part in TLS handshakes answers with its certificate, or with why the handshake fails. */
+/** A TLS server's reply: its certificate, or the reason why the handshake fails. */
 export interface TlsReply {
   readonly type: "connected"
   readonly tls?: { readonly certificate: string } | "plain HTTP" | "unknown name"

@@ -22,7 +22,7 @@ const send = (causes: Causes, from: number, seq: number, cause: number): void =>
     "p",
   )
 
-it("an event is found by its sender and number, with all that was kept of it", () => {
+it("finds an event and its evidence by sender and sequence number", () => {
   const causes = new Causes()
   send(causes, 1, 5, eventId(1 as HostId, 4))
   send(causes, 1, 4, nothing)
@@ -54,7 +54,7 @@ it("an event is found by its sender and number, with all that was kept of it", (
   })
 })
 
-it("the oldest events are let go, but never a host's newest; the way back then says when what is missing was handled", () => {
+it("evicts the oldest events but never a host's newest, and reports where a trace stops", () => {
   const causes = new Causes(1024)
   send(causes, 9, 1, nothing)
   for (let seq = 1; seq <= 5_000; seq++) send(causes, 1, seq, seq === 1 ? nothing : eventId(1 as HostId, seq - 1))
@@ -66,7 +66,7 @@ it("the oldest events are let go, but never a host's newest; the way back then s
   expect(rest).toMatchObject({ event: eventId(1 as HostId, oldest - 1), at: oldest * 10 })
 })
 
-it("a message leads back over the network to what the outside did", () => {
+it("traces a message across the network back to its input", () => {
   const net = new EchoWorld()
   const causes = new Causes()
   let answer: Event | undefined
@@ -79,7 +79,7 @@ it("a message leads back over the network to what the outside did", () => {
   net.world.run(seconds(1))
   net.tell(clientHost, { type: "call", n: 1 })
   net.world.run(seconds(2))
-  if (!answer) throw new Error("nothing was answered")
+  if (!answer) throw new Error("no response was sent")
   const { steps, rest } = causes.trace(eventId(answer.from, answer.seq), answer.at)
   expect(rest).toBeUndefined()
   expect(steps.map(({ host, process, what }) => `${host} ${process} ${what}`)).toEqual([

@@ -11,57 +11,63 @@ import {
   type HostId,
 } from "./types.ts"
 
-/** One event on the way back: when it was sent and handled, by whom and to whom, and what whoever handled it said of its decisions. */
+/** One event in a causal chain: its times, sender and receiver, and the evidence for the decisions that it led to. */
 export interface Step {
   readonly event: EventId
-  /** The event whose handling sent it; `nothing` where the outside did, or where it began with the world. */
+  /** The event whose handler sent it. `nothing` for an input or an initial event. */
   readonly cause: EventId
   readonly sentAt: Micros
-  /** When it was due: handled then, unless whom it was for was frozen. */
+  /** When it was due. It was handled then, unless its receiver was frozen. */
   readonly at: Micros
-  /** 0 is the outside. */
+  /** The sending host. 0 is outside the simulation. */
   readonly host: HostId
-  /** The process that sent it; "" for the outside, "stack" for the machine itself. */
+  /** The sending process: "" for an input, or "stack" for the host itself. */
   readonly process: string
   readonly toHost: HostId
   readonly toSlot: number
-  /** The name of what it said, and whether that is a timer. */
+  /** The event's type, and whether it is a timer. */
   readonly what: string
   readonly timer: boolean
   readonly evidence: readonly Evidence[]
 }
 
-/** The way back from an event, the event itself first. */
+/** The causal chain of an event, starting with the event itself. */
 export interface Trace {
   readonly steps: readonly Step[]
-  /** What is not known here: an event of a host in another shard, one that was let go, or the rest of a long way; and when it was handled. */
+  /**
+   * The event at which the trace stops, and when it was handled. It belongs to another shard, was evicted, or is beyond
+   * the step limit.
+   */
   readonly rest: Rest | undefined
 }
 
 interface Rest {
   readonly event: EventId
   readonly at: Micros
-  /** What whoever handled it here said of its decisions: who sent it is known elsewhere, who handled it may be known here. */
+  /** The evidence recorded in this shard for that event, whose sender may be in another shard. */
   readonly evidence: readonly Evidence[]
 }
 
-/** Steps to the first of which somebody else adds what was said of it, none of it twice. */
+/** Adds evidence to the first step, without duplicates. */
 export function withEvidence(said: readonly Evidence[], [first, ...others]: readonly Step[]): readonly Step[] {
   if (!first || said.length === 0) return first ? [first, ...others] : []
   const known = new Map([...said, ...first.evidence].map((each) => [JSON.stringify(each), each]))
   return [{ ...first, evidence: [...known.values()] }, ...others]
 }
 
-/** Events of one host stand in pieces of so many, so that a thousand quiet hosts take little room. */
+/** Each host's events are stored in chunks of this size, so that a thousand idle hosts use little memory. */
 const pieceSize = 256
-/** Numbers that are kept of an event: due, sent, addressee, cause, and sender's slot with two names. */
+/**
+ * The numbers stored per event: due time, send time, receiver, cause, and a packed value with the sender's slot and two
+ * names.
+ */
 const lanes = 5
 /** About a million events, in 42 MB. */
 const piecesMax = 4_096
-/** Decisions that are kept: most of them say that there was nothing to do. */
+/** The maximum number of events with stored evidence. Most of it records that there was nothing to do. */
 const evidenceMax = 20_000
 const namesMax = 2 ** 15
-/** The most steps of one answer. */
+/** The maximum length of one trace. */
 const stepsMax = 2_000
 
 /** Evidence, and how many events its host had sent by then. */
@@ -71,18 +77,18 @@ interface Given {
 }
 
 interface Lane {
-  /** Which piece of the host's events `pieces[0]` is. */
+  /** The chunk number of `chunks[0]`. */
   first: number
   readonly pieces: (Float64Array | undefined)[]
 }
 
 /**
- * The causes of what happened in one shard: a bounded log of its events, found by sender and number without any map. The oldest
- * are let go; what they were can be derived again by running from before.
+ * A bounded log of one shard's events and their causes, indexed directly by sender and sequence number. The oldest
+ * events are evicted, and can be recovered by replaying from an earlier point.
  */
 export class Causes {
   readonly #lanes: (Lane | undefined)[] = []
-  /** Host and number of each piece, the oldest first. */
+  /** The host and number of each chunk, oldest first. */
   #order: (readonly [host: HostId, piece: number])[] = []
   #spare: Float64Array | undefined
   readonly #names: string[] = [""]
@@ -90,12 +96,12 @@ export class Causes {
   readonly #evidence = new Map<EventId, Given[]>()
   readonly #piecesMax: number
 
-  /** `eventsMax` is rounded up to whole pieces of 256, and each host keeps its newest one. */
+  /** `eventsMax` is rounded up to whole chunks of 256. Each host always keeps its newest chunk. */
   constructor(eventsMax = piecesMax * pieceSize) {
     this.#piecesMax = Math.ceil(eventsMax / pieceSize)
   }
 
-  /** An event was sent at `now` by the process of that name; inputs too, by nobody. */
+  /** Records an event that `process` sent at `now`. Inputs have an empty process name. */
   sent(event: Event, now: Micros, slot: number, process: string): void {
     const { from, seq } = event
     const piece = Math.floor(seq / pieceSize)
@@ -112,12 +118,12 @@ export class Causes {
       (event.timer === "" ? 0 : 1)
   }
 
-  /** An event without a cause was handled: what began with the world was sent before anybody listened. */
+  /** Records a handled event that has no cause. Initial events are sent before the observer is attached. */
   began(event: Event): void {
     if (!this.#stepOf(eventId(event.from, event.seq))) this.sent(event, 0 as Micros, 0, "")
   }
 
-  /** Whoever acts because of the event says why it decides what it does. */
+  /** Records the evidence for a decision that `event` caused. */
   explained(event: EventId, evidence: Evidence, sent: number): void {
     const said = this.#evidence.get(event)
     if (said) return void said.push({ evidence, sent })
@@ -126,7 +132,7 @@ export class Causes {
       for (const oldest of this.#evidence.keys()) return void this.#evidence.delete(oldest)
   }
 
-  /** The way back from `event`, which was handled at `at`, as far as it is known here. */
+  /** The causal chain of `event`, which was handled at `at`, as far as this shard has it. */
   trace(event: EventId, at: Micros): Trace {
     const steps: Step[] = []
     let next = event === nothing ? undefined : { event, at }
@@ -139,7 +145,7 @@ export class Causes {
     return { steps, rest: next && { ...next, evidence: this.#behind(next.event, steps.at(-1)) } }
   }
 
-  /** What is known of the event; undefined where it was another shard's, or was let go. */
+  /** Looks up an event. Returns undefined if it belongs to another shard or was evicted. */
   #stepOf(event: EventId, next?: Step): Step | undefined {
     const host = Math.floor(event / 2 ** 32) as HostId
     const seq = event % 2 ** 32
@@ -165,7 +171,10 @@ export class Causes {
     }
   }
 
-  /** What was said because of the event before the next one was sent, the newest first: one event may be the cause of decisions at many times. */
+  /**
+   * The evidence recorded for `event` before `next` was sent, newest first. One event can cause decisions at many
+   * different times.
+   */
   #behind(event: EventId, next: Step | undefined): readonly Evidence[] {
     const before = next ? next.event % 2 ** 32 : Infinity
     return (this.#evidence.get(event) ?? [])
@@ -183,7 +192,7 @@ export class Causes {
     return numbers
   }
 
-  /** The oldest piece goes; a host's newest one stays, however old. */
+  /** Evicts the oldest chunk, but never a host's newest. */
   #letGo(): void {
     const kept: (readonly [HostId, number])[] = []
     for (let i = 0; i < this.#order.length; i++) {
@@ -202,7 +211,7 @@ export class Causes {
   #numberOf(name: string): number {
     const known = this.#numbers.get(name)
     if (known !== undefined) return known
-    // Names of containers have no end; a cause without its sender's name still leads on.
+    // Container names are unbounded. A trace still works without the sender's name.
     if (this.#names.length >= namesMax) return 0
     this.#numbers.set(name, this.#names.length)
     return this.#names.push(name) - 1

@@ -1,7 +1,7 @@
 import { emptyHash, hashValue, hex, mix, mixNumber, mixString, type Hash } from "../base/hash.ts"
 import type { Event, HostId } from "./types.ts"
 
-/** Folds an event into a chain: everything but its cause. */
+/** Mixes an event into a host's hash chain. The cause is not hashed. */
 export function fold(hash: Hash, event: Event): void {
   mixNumber(hash, event.at)
   mix(hash, event.from)
@@ -11,7 +11,10 @@ export function fold(hash: Hash, event: Event): void {
   mix(hash, hashValue(event.body))
 }
 
-/** The hash of a whole history from the chains of its hosts: folded in host order, so that shards do not show. */
+/**
+ * Hashes a whole history from its hosts' hash chains. They are folded in host order, so sharding does not affect the
+ * result.
+ */
 export function historyHash(chains: ReadonlyMap<HostId, string>): string {
   const hash = emptyHash()
   for (const id of [...chains.keys()].sort((a, b) => a - b)) mixString(hash, `${id}:${chains.get(id)}`)

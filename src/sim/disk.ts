@@ -4,16 +4,16 @@ import type { Body, Context, Disk, HostSpec } from "./types.ts"
 
 type Files = Table<string, unknown>
 
-/** The disk's memory, as part of its host. */
+/** The state of a host's disk. */
 export interface DiskState {
-  /** What processes see. */
+  /** The files that processes see, including unsynced writes. */
   view: Files
-  /** What a crash leaves. */
+  /** The files that survive a crash. */
   durable: Files
-  /** What processes saw when each sync under way began, by its number. */
+  /** The files as they were when each running sync started, by sync number. */
   syncing: Table<number, Files>
   syncs: number
-  /** What slows every sync down. Frozen. */
+  /** Injected delays, added to every sync. Frozen. */
   delays: readonly DiskDelay[]
   /** When the latest sync completes. No sync overtakes an earlier one. */
   busyUntil: number
@@ -41,17 +41,17 @@ export interface DiskSynced extends Body {
   readonly done: Body
 }
 
-/** A disk that holds these files and nothing else. */
+/** Creates a disk with these files, already synced. */
 export function newDisk(files: Readonly<Record<string, unknown>> = {}): DiskState {
   const durable = new Table<string, unknown>(Object.entries(files).map(([key, value]) => [key, deepFreeze(value)]))
   return { view: durable.clone(), durable, syncing: new Table(), syncs: 0, delays: Object.freeze([]), busyUntil: 0 }
 }
 
-/** The machine's owner moves a file, and waits until the disk has it; nothing where there is none. */
+/** Moves a file durably, as an administrator would. Returns false if it does not exist. */
 export function moveFile({ view, durable, syncing }: DiskState, from: string, to: string): boolean {
   const value = view.get(from)
   if (value === undefined) return false
-  // Checkpoints share what syncs have kept.
+  // Clone the running syncs' tables first, because checkpoints share them.
   for (const [sync, files] of syncing.clone().entries()) syncing.set(sync, files.clone())
   for (const table of [view, durable, ...syncing.values()]) {
     table.delete(from)
@@ -67,14 +67,14 @@ export const cloneDisk = (disk: DiskState): DiskState => ({
   syncing: disk.syncing.clone(),
 })
 
-/** Power is lost: only what was synced remains. */
+/** Simulates a power loss by discarding unsynced writes. */
 export function loseUnsynced(disk: DiskState): void {
   disk.view = disk.durable.clone()
   disk.syncing = new Table()
   disk.busyUntil = 0
 }
 
-/** A sync is done, and with it all that was written before it. It covers nothing where the power was lost meanwhile. */
+/** Completes a sync, making all writes before it durable. Does nothing if power was lost in the meantime. */
 export function makeDurable(disk: DiskState, sync: number): void {
   const synced = disk.syncing.get(sync)
   if (!synced) return
@@ -82,7 +82,7 @@ export function makeDurable(disk: DiskState, sync: number): void {
   for (const number of disk.syncing.keys(undefined, sync + 1)) disk.syncing.delete(number)
 }
 
-/** How the kernel hands a host's disk to a process: `host` gives the disk that is meant and how a sync is scheduled. */
+/** Builds the Disk that processes use. `host` and `context` return the current host and context. */
 export function diskOf(
   host: () => { readonly disk: DiskState; readonly spec: Pick<HostSpec, "fsyncMicros"> },
   context: () => Context,

@@ -7,7 +7,7 @@ interface State {
   readonly ended: string[]
 }
 
-/** As much of an actor's surroundings as a flow whose answers are there at once touches. */
+/** The minimal context for a flow whose requests all complete immediately. */
 const context = (): Context => ({ scratch: new Map(), cancel: () => {} }) as unknown as Context
 
 function* counts(to: number): Generator<{ type: "one" }, string, unknown> {
@@ -24,7 +24,7 @@ const driver: FlowDriver<{ type: "one" }, State> = {
 }
 
 describe("flows", () => {
-  it("take as many results as their driver allows, and none more: who caused it is told, or the world stops", () => {
+  it("that exceed the result limit are reported to the driver, or fail an assertion", () => {
     const state: State = { flows: noFlows(), ended: [] }
     const patient: typeof driver = {
       ...driver,

@@ -4,20 +4,20 @@ import { Table } from "../base/table.ts"
 import type { Micros } from "../base/time.ts"
 import type { Body, Context } from "./types.ts"
 
-/** What every flow may ask of the kernel; a room adds its own calls, told apart by `type`. */
+/** The requests that every flow can make to the kernel. Each module adds its own, distinguished by `type`. */
 export type KernelAsk =
   | { readonly type: "sleep"; readonly micros: Micros }
   | { readonly type: "draw"; readonly purpose: string; readonly below: number; readonly owner?: string }
   | { readonly type: "now" }
 
 /**
- * Finite work as a generator that does no input or output: it yields what it asks and is given the frozen results. It may read
- * nothing but its arguments and results, so that the world can store it as (name, arguments, results) and drive it again.
+ * Finite work as a generator without I/O. It yields requests and receives frozen results. It must read only its
+ * arguments and those results, so that it can be stored as (name, arguments, results) and replayed.
  */
 export type Flow<Ask, Result> = Generator<Ask | KernelAsk, Result, unknown>
 export type FlowBody<Ask, Args, Result> = (args: Args) => Flow<Ask, Result>
 
-/** A flow in the world's memory. */
+/** The stored form of a running flow. */
 export interface FlowRecord {
   readonly name: string
   readonly args: unknown
@@ -35,24 +35,30 @@ export interface FlowTimer extends Body {
   readonly flow: number
 }
 
-/** How a room runs its flows. `ask` starts a call whose answer comes back through {@link resume}, or gives the answer at once. */
+/**
+ * Runs a module's flows. `request` returns a result immediately, or starts a call whose result is later passed to
+ * {@link resume}.
+ */
 export interface FlowDriver<Ask, S> {
   readonly bodies: Readonly<Record<string, FlowBody<Ask, never, unknown>>>
   flows(state: S): Flows
   ask(state: S, context: Context, flow: number, ask: Ask): { readonly now: unknown } | "later"
   done(state: S, context: Context, flow: number, record: FlowRecord, result: unknown): void
-  /** The most results a flow may take, where they are more than usual: a command that works through a long text. */
+  /** Raises the limit on results per flow, for example for a command that processes a long text. */
   readonly resultsMax?: number
-  /** Told of a flow that asks for more than that and was dropped, where outsiders can cause it. Without it, it is a mistake of our own. */
+  /**
+   * Called when a flow is dropped for exceeding the limit. Provide it if user input can cause that; otherwise it is an
+   * assertion failure.
+   */
   spent?(state: S, context: Context, flow: number): void
 }
 
-/** The most results a flow may take: what loops or follows is explicit state instead. */
+/** The default limit on results per flow. Loops and watches should use explicit state instead. */
 const resultsUsual = 200
 
 export const noFlows = (): Flows => ({ next: 1, running: new Table() })
 
-/** Starts a flow and drives it as far as it goes. Gives its number. */
+/** Starts a flow, runs it until it waits or finishes, and returns its number. */
 export function start<Ask, S>(
   driver: FlowDriver<Ask, S>,
   state: S,
@@ -68,7 +74,7 @@ export function start<Ask, S>(
   return flow
 }
 
-/** Gives a flow the answer it waits for. A flow that was dropped takes no notice. */
+/** Resumes a flow with the result that it is waiting for. Does nothing if the flow was dropped. */
 export function resume<Ask, S>(
   driver: FlowDriver<Ask, S>,
   state: S,
@@ -83,7 +89,7 @@ export function resume<Ask, S>(
   drive(driver, state, context, flow, record, live)
 }
 
-/** Forgets a flow whose caller is gone. */
+/** Drops a flow, for example because its caller is gone. */
 export function drop<Ask, S>(
   driver: Pick<FlowDriver<Ask, S>, "flows">,
   state: S,
@@ -95,7 +101,10 @@ export function drop<Ask, S>(
   context.scratch.delete(flow)
 }
 
-/** A generator and the results that it has been given; kept only as long as the world goes straight on. */
+/**
+ * A running generator and its results so far. It is only a cache, and is rebuilt by replay after a checkpoint is
+ * restored.
+ */
 interface Live {
   readonly generator: Flow<unknown, unknown>
   readonly results: unknown[]
@@ -126,7 +135,10 @@ function drive<Ask, S>(
   driver.done(state, context, flow, record, live.step.value)
 }
 
-/** Only a flow that waits can be in a checkpoint: the results since it last waited are written at once, not one by one. */
+/**
+ * Stores a flow's results when it waits. Only a waiting flow can be in a checkpoint, so they need not be stored one by
+ * one.
+ */
 function keepResults(running: Flows["running"], flow: number, { results }: Live): void {
   const record = running.get(flow)
   if (record && record.results.length < results.length)

@@ -9,26 +9,26 @@ import { actorId, type ActorId, type Event, type HostId, type HostSpec, type Sta
 
 /** A process, or (slot 0) a host's own kernel and network stack. */
 export interface Actor {
-  /** The checkpoint age in which this record was last copied: see {@link ownActor}. */
+  /** The checkpoint generation in which this record was last copied. See {@link ownActor}. */
   age: number
   readonly id: ActorId
   readonly slot: number
   readonly name: string
   readonly program: string
   readonly config: Json
-  /** Who is told of its end: the process that spawned it, or init (undefined). */
+  /** The process that spawned it and is notified of its exit. Undefined if init started it. */
   readonly parent: ActorId | undefined
   incarnation: number
   condition: "running" | "hung" | "ended"
-  /** When it last began or ended. */
+  /** When it last started or exited. */
   since: Micros
   state: State
   /** Armed timers: name to the sequence number of the event that will fire, and when. */
   timers: Map<string, Armed>
   streams: Map<string, Stream>
-  /** Of which {@link Chance} they are: where there is another one they begin anew. */
+  /** The {@link RandomSeed} generation of `streams`. They are reset when the world is reseeded. */
   chance: number
-  /** What reached it while it was hung, in order. */
+  /** The events that arrived while it was hung, in order. */
   held: Table<number, Event> | undefined
 }
 
@@ -37,10 +37,10 @@ export interface Armed {
   readonly at: number
 }
 
-/** Where all that is left to chance begins: that of the world, until an input gives another one. */
+/** The seed of all random streams. It is the world's seed until an input replaces it. */
 export interface Chance {
   readonly seed: number
-  /** How many there were before. */
+  /** How many times the world has been reseeded. */
   readonly turn: number
 }
 
@@ -50,7 +50,10 @@ export interface Host {
   readonly id: HostId
   readonly spec: HostSpec
   condition: "up" | "down" | "hung"
-  /** It was taken out of the world, for ever unless it is a spare. Its number is not used again. Every shard knows it of every host. */
+  /**
+   * Whether it was removed from the world, which is permanent unless it is a spare. Its number is not reused. Every
+   * shard tracks this for every host.
+   */
   removed: boolean
   incarnation: number
   /** Events sent so far: the third key of the total order. */
@@ -59,9 +62,9 @@ export interface Host {
   disk: DiskState
   /** By slot; undefined where a spawned process has ended. */
   actors: (Actor | undefined)[]
-  /** Claimed names (ports, sockets) to the slot that holds them. */
+  /** Bound names (ports, sockets), mapped to the slot that owns them. */
   bindings: Map<string, number>
-  /** Units that init was told to leave stopped. */
+  /** Units that init must not restart. */
   stopped: readonly string[]
   held: Table<number, Event> | undefined
 }
@@ -106,13 +109,13 @@ export function newActor(
   }
 }
 
-/** Keeps an event for when its addressee thaws, behind those that it has kept. */
+/** Queues an event until its frozen receiver resumes. */
 export function hold(frozen: Host | Actor, event: Event): void {
   frozen.held ??= new Table()
   frozen.held.set(frozen.held.size, event)
 }
 
-/** The host's record for writing: a copy of its own after each checkpoint, so that the checkpoint keeps the old one. */
+/** Copies a host's record before its first write after a checkpoint, so the checkpoint keeps the old one. */
 export function copyHost(host: Host, age: number): Host {
   return {
     ...host,
@@ -125,7 +128,7 @@ export function copyHost(host: Host, age: number): Host {
   }
 }
 
-/** The actor's record for writing; see {@link copyHost}. */
+/** Copies an actor's record. See {@link copyHost}. */
 export function copyActor(actor: Actor, age: number): Actor {
   return {
     ...actor,
@@ -137,7 +140,9 @@ export function copyActor(actor: Actor, age: number): Actor {
   }
 }
 
-/** A shallow copy of an actor's memory: Tables are cloned in O(1), frozen data is shared, plain records are copied the same way. */
+/**
+ * Copies an actor's state. Tables are cloned in O(1), frozen data is shared, and plain records are copied recursively.
+ */
 export function copyState<S extends State>(state: S): S {
   const copy = { ...state } as Record<string, unknown>
   for (const key in copy) {

@@ -24,15 +24,18 @@ import {
   type Unit,
 } from "./types.ts"
 
-/** How long init waits after the term signal before it ends a process: systemd's default is 90 s, kubeadm's static pods get 30 s. */
+/**
+ * How long init waits after SIGTERM before it kills a process. systemd's default is 90 s; kubeadm's static Pods get 30
+ * s.
+ */
 const graceMicros = seconds(30)
 
-/** Has init start the host's units at `at + 1 µs` or, after a restart, when the machine has booted. */
+/** Schedules init to start the host's units after `delay`, which is at least 1 µs. */
 export function bootHost(kernel: Machine, host: Host, delay: Micros): void {
   toInit(kernel, host, delay, { type: "init/boot", life: host.incarnation })
 }
 
-/** A unit ended by itself or was killed: init starts it again after its restart time, unless it was told to leave it. */
+/** Handles a unit that exited or was killed. Init restarts it after its restart delay, unless it was stopped. */
 export function endedUnit(kernel: Machine, host: Host, actor: Actor): void {
   tellTurned(kernel, host, actor, "unit/ended")
   if (host.stopped.includes(actor.name)) return
@@ -49,10 +52,10 @@ export function endedUnit(kernel: Machine, host: Host, actor: Actor): void {
   toInit(kernel, host, restartMicros, { type: "init/start", process: actor.name, life: actor.incarnation })
 }
 
-/** What the outside does to a host, and init's own timers. False where the event is for the network stack. */
+/** Handles inputs to a host, and init's timers. Returns false if the event is for the network stack. */
 export function hostEvent(kernel: Machine, host: Host, event: Event): boolean {
   const { body } = event
-  // `by` marks an input that a scenario gives in place of a user.
+  // `by` marks an input that a scenario sends in place of a user.
   const isInput = event.from === outside || "by" in body
   if (host.condition === "up" && handOn(kernel, host, body, isInput)) return true
   if (isDiskDelay(body)) {
@@ -61,14 +64,15 @@ export function hostEvent(kernel: Machine, host: Host, event: Event): boolean {
   }
   if (!isHostInput(body) && !isInitBody(body)) return false
   if (host.removed) return true
-  // A frozen machine starts and ends nothing until it thaws; only what is done to the whole of it takes effect at once.
+  // A frozen machine starts and stops no processes until it resumes. Only inputs for the whole machine apply
+  // immediately.
   if (host.condition === "hung" && !isMachineInput(body)) hold(host, event)
   else if (isHostInput(body)) applyInput(kernel, host, body)
   else if (host.condition === "up") initTurn(kernel, host, body)
   return true
 }
 
-/** Gives an input to the unit that takes such, which is started for the first one. */
+/** Passes an input to the unit that handles its type, starting that unit on demand. */
 function handOn(kernel: Machine, host: Host, body: Body, isInput: boolean): boolean {
   const unit = host.spec.units.find(
     ({ takes, takesMessages }) => (isInput || takesMessages) && takes !== undefined && body.type.startsWith(takes),
@@ -141,7 +145,7 @@ function applyInput(kernel: Machine, host: Host, input: HostInput): void {
   }
 }
 
-/** At least the latency between shards, all of which hear of it at one instant. */
+/** At least the latency between shards, which must all apply the report at the same instant. */
 const powerReportDelay = millis(1)
 
 /** Tells the fabric that a virtual machine is about to be switched off or on. */
@@ -153,10 +157,13 @@ function reportPower(kernel: Machine, host: Host, on: boolean): void {
   kernel.emit(host, { at, to: 0 as ActorId, incarnation: 0, timer: "", body, cause: kernel.cause })
 }
 
-/** Whoever gave something to that machine need not wait for what comes of it. */
+/** The "host/lost" output, which tells callers not to wait for the results of their inputs to this host. */
 export const lostOf = ({ id }: Pick<Host, "id">, at: Micros): Json & HostLost => ({ type: "host/lost", host: id, at })
 
-/** Power is lost: processes and their memory are gone at once and tell nobody; the disk keeps what was synced. */
+/**
+ * Simulates a power loss. Processes and their state vanish without notifying anyone, and the disk keeps only synced
+ * data.
+ */
 function crash(kernel: Machine, host: Host): void {
   if (host.condition === "down") return
   host.condition = "down"
@@ -168,7 +175,7 @@ function crash(kernel: Machine, host: Host): void {
     const actor = kernel.ownActor(host, slot)
     if (!actor) return
     if (slot === 0) return void (actor.state = {})
-    // Also what had ended before: init has forgotten that it was to start it again.
+    // Include processes that had already exited, so that their pending restarts are cancelled.
     kernel.forget(host, actor)
     if (actor.parent !== undefined) host.actors[slot] = undefined
   })
@@ -187,7 +194,7 @@ function reimage(kernel: Machine, host: Host): void {
   kernel.emit(host, { at, to: self, incarnation: 0, timer: "", body, cause: kernel.cause })
 }
 
-/** The machine is taken away, with its disk: whatever reaches it from now on reaches nobody, and nothing starts it again. */
+/** Removes a machine and its disk. Later messages to it are dropped, and it cannot be restarted. */
 export function removeHost(kernel: Machine, host: Host): void {
   crash(kernel, host)
   host.removed = true
@@ -224,7 +231,7 @@ function startProcess(kernel: Machine, host: Host, name: string): void {
   if (host.condition === "up") startUnit(kernel, host, name)
 }
 
-/** Moves the file on which a process depends, and tells whoever keeps it running. */
+/** Moves the file that a process depends on, and notifies the process that watches its directory. */
 function move(kernel: Machine, host: Host, from: string, to: string): void {
   if (!moveFile(host.disk, from, to)) return
   for (const file of [from, to]) {
@@ -286,7 +293,7 @@ function tellTurned(kernel: Machine, host: Host, { id, name }: Actor, type: Proc
   notify(kernel, host, processWatch, body)
 }
 
-/** Tells the process that has claimed the name, if there is one. */
+/** Sends `body` to the process that has bound `name`, if any. */
 function notify(kernel: Machine, host: Host, name: string, body: Body): void {
   const slot = host.bindings.get(name)
   if (slot !== undefined)
@@ -300,7 +307,10 @@ function notify(kernel: Machine, host: Host, name: string, body: Body): void {
     })
 }
 
-/** What was held is handled now, in its old order, before anything that arrives at this instant or later: connections stay in order. */
+/**
+ * Delivers the held events in their original order, before any event at this instant or later, so connections stay in
+ * order.
+ */
 function thaw(kernel: Machine, host: Host, frozen: Host | Actor): void {
   const { held } = frozen
   frozen.held = undefined
@@ -331,7 +341,10 @@ function actorNamed(kernel: Machine, host: Host, name: string): Actor | undefine
   return slot < 0 ? undefined : kernel.ownActor(host, slot)
 }
 
-/** The first live process of that name or alias, and in that condition where one is named, whoever started it: init, or another process. */
+/**
+ * The first live process with that name or alias, optionally in a given condition. It may have been started by init or
+ * by another process.
+ */
 function processNamed(kernel: Machine, host: Host, name: string, condition?: Actor["condition"]): Actor | undefined {
   const slot = host.actors.findIndex(
     (actor) =>

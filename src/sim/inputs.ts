@@ -1,20 +1,23 @@
 import type { Body } from "./types.ts"
 
-/** What the outside may do to a host or a process; addressed to the host. Words as in the faults of the documentation. */
+/**
+ * Inputs that act on a host or one of its processes. They are addressed to the host, and named like the faults in the
+ * documentation.
+ */
 export type HostInput =
   | { readonly type: "host/crash" | "host/hang" | "host/resume" | "host/restart" }
   /** Its disk is replaced with its image, and it boots. */
   | { readonly type: "host/reimage" }
-  /** Switched on, where it is off. */
+  /** Powers the host on, if it is off. */
   | { readonly type: "host/start" }
   | {
       readonly type: "process/kill" | "process/stop" | "process/start" | "process/hang" | "process/resume"
       readonly process: string
     }
-  /** Something that it needs is gone, or is there again: whoever serves answers with errors meanwhile. */
+  /** Simulates the loss and return of a dependency. In between, a server responds with errors. */
   | { readonly type: "process/fail" | "process/mend"; readonly process: string }
 
-/** All that is left to chance begins anew, for every host at one instant: one world can lead to many stories. */
+/** Reseeds all random streams on every host at one instant, so that one world can produce many different histories. */
 export interface ChanceInput {
   readonly type: "chance/seed"
   readonly seed: number

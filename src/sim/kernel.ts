@@ -27,7 +27,10 @@ import {
   type State,
 } from "./types.ts"
 
-/** A moment of a world: its roots and its pending events. Everything in it is shared with the running world and never changed. */
+/**
+ * A snapshot of one kernel: its state roots and pending events. Its contents are shared with the running world and
+ * never mutated.
+ */
 export interface Checkpoint {
   readonly now: Micros
   readonly age: number
@@ -45,9 +48,12 @@ const sweepSizeMin = 1_000
 export class Kernel implements Machine {
   readonly setup: Setup
   observer: Observer | undefined
-  /** Messages for hosts of other shards, and those for the fabric of all, in sending order; the driver takes them at window edges. */
+  /**
+   * Messages for other shards, including those for every shard's fabric, in send order. The driver collects them at the
+   * end of each window.
+   */
   outbox: Event[] = []
-  /** What `setup.noteOutcome` has noted so far. */
+  /** The outcomes that `setup.noteOutcome` has recorded. */
   readonly outcomes: Table<string, string>
   #queue: EventQueue
   #hosts: Host[]
@@ -59,15 +65,15 @@ export class Kernel implements Machine {
   #outputs: Json[] = []
   #chance: Chance
   #followed = false
-  /** The pending events that are effects of what a learner did. */
+  /** The pending events that are effects of a learner's action. */
   #followedEvents: Set<Event>
   #sweepSize = sweepSizeMin
   readonly #scratch = new Map<ActorId, { incarnation: number; memory: Map<string | number, unknown> }>()
-  /** Who runs a program, until one such process begins or ends. */
+  /** Caches the actors that run each program, until one of them starts or exits. */
   readonly #overlooked = new Map<string, readonly ActorId[]>()
   readonly #context: Running
 
-  /** A new world at time 0, or the moment that `from` holds. */
+  /** Creates a kernel at time 0, or restores the checkpoint `from`. */
   constructor(setup: Setup, from?: Checkpoint) {
     this.setup = setup
     this.outcomes = from?.outcomes.clone() ?? new Table()
@@ -86,7 +92,7 @@ export class Kernel implements Machine {
         if (this.owns(host.id) && !host.removed) bootHost(this, host, host.spec.startMicros)
   }
 
-  /** The instant of the last event, or the last one before which everything was asked to happen. An input is given strictly later. */
+  /** The time of the last event, or the time that the kernel has run through. Inputs must be strictly later. */
   get now(): Micros {
     return this.#now
   }
@@ -125,8 +131,8 @@ export class Kernel implements Machine {
   }
 
   /**
-   * Handles events before `until` (exclusive), at most `eventsMax`; gives how many. With `floor`, the least latency between
-   * shards, it also stops `2 * floor` after its own first send across: an answer could be there.
+   * Handles at most `eventsMax` events before `until` (exclusive), and returns the count. Given `floor`, the minimum
+   * latency between shards, it also stops `2 * floor` after its first cross-shard send, when a reply could arrive.
    */
   run(until: Micros, eventsMax = Infinity, floor?: Micros): number {
     let count = 0
@@ -140,7 +146,7 @@ export class Kernel implements Machine {
     return count
   }
 
-  /** Handles one event, and gives it; undefined where nothing is pending before `until`. */
+  /** Handles and returns one event. Returns undefined if none is pending before `until`. */
   step(until: Micros = never): Event | undefined {
     while (this.#queue.nextAt < until) {
       const event = this.#queue.peek()
@@ -149,7 +155,10 @@ export class Kernel implements Machine {
     return undefined
   }
 
-  /** Puts an input into the world: strictly after now, in the order of `number`. `to` 0 is every shard's fabric. */
+  /**
+   * Schedules an input strictly after now. `number` orders simultaneous inputs. A `to` of 0 addresses every shard's
+   * fabric.
+   */
   input(at: Micros, number: number, to: ActorId, body: Body): void {
     assert(at > this.#now, `an input for ${at} comes too late: it is ${this.#now}`)
     if (to !== 0 && !this.owns(hostOf(to))) return
@@ -180,11 +189,11 @@ export class Kernel implements Machine {
     }
   }
 
-  /** When the next effect of what a learner did happens, here; `never` where nothing more is to come of it. */
+  /** The time of the next effect of a learner's action in this shard, or `never` if there are no more. */
   get followedAt(): Micros {
     let earliest: number = never
     for (const event of this.#followedEvents) {
-      // A timer that was replaced or cancelled is not awaited any more.
+      // Drop timers that were replaced or cancelled.
       if (event.timer !== "" && !this.#fires(this.#hosts[hostOf(event.to) - 1] as Host, event))
         this.#followedEvents.delete(event)
       else if (event.at < earliest) earliest = event.at
@@ -192,14 +201,14 @@ export class Kernel implements Machine {
     return earliest as Micros
   }
 
-  /** What programs handed out since the last call. */
+  /** Returns and clears the programs' outputs. */
   takeOutputs(): readonly Json[] {
     const taken = this.#outputs
     this.#outputs = []
     return taken
   }
 
-  /** Keeps this moment. Costs the pending events and the hosts' roots, at any size of the world. */
+  /** Takes a checkpoint. It copies only the pending events and the hosts' roots, however large their state is. */
   checkpoint(): Checkpoint {
     assert(this.outbox.length === 0, "a checkpoint is taken at a window's edge")
     const age = this.#age++
@@ -216,7 +225,7 @@ export class Kernel implements Machine {
     return Object.freeze(kept)
   }
 
-  /** The chain of each host that this kernel owns, and of the outside (0). */
+  /** The hash chain of each host that this kernel owns, and of the outside (0). */
   chains(): ReadonlyMap<HostId, string> {
     assert(!this.setup.unhashed, "this world keeps no hash of its history")
     const chains = new Map<HostId, string>([[outside, hex(this.#outsideHash)]])
@@ -277,7 +286,7 @@ export class Kernel implements Machine {
     return memory
   }
 
-  /** The host's record, for writing. */
+  /** Returns the host's record for writing, copying it first if a checkpoint shares it. */
   ownHost(id: HostId): Host {
     const host = this.#hosts[id - 1]
     assert(host, "there is no such host", id)
@@ -353,7 +362,7 @@ export class Kernel implements Machine {
     if (event.followed) this.#followedEvents.add(event)
   }
 
-  /** The pending event is handled; false where it only was a timer that had been replaced. */
+  /** Handles the next event. Returns false if it was a cancelled or replaced timer. */
   #handleNext(): boolean {
     const event = this.#queue.pop()
     assert(event, "nothing is pending")
@@ -403,7 +412,7 @@ export class Kernel implements Machine {
   /** Every shard keeps a record of every host; only the one that owns it boots it. */
   #changeHosts(body: Body): void {
     const change = this.setup.change?.(this.#hosts, body)
-    assert(change, `nobody takes the input ${body.type}`)
+    assert(change, `no handler for the input ${body.type}`)
     for (const id of change.leaves) removeHost(this, this.ownHost(id))
     for (const id of change.launches ?? []) launchHost(this, this.ownHost(id), this.owns(id))
     for (const spec of change.joins) {
@@ -430,7 +439,7 @@ export class Kernel implements Machine {
       if (event.from === outside) this.addOutput(lostOf(host, this.#now))
       return this.observer?.dropped?.(event, "host down")
     }
-    // The disk works on by itself, whether or not somebody is there to be told.
+    // A sync completes even if the process that requested it is gone or frozen.
     if (event.body.type === "disk/synced") makeDurable(host.disk, (event.body as DiskSynced).sync)
     if (host.condition === "hung") return hold(host, event)
     const target = slot === 0 ? this.#boundTo(host, event.body) : slot
@@ -446,7 +455,7 @@ export class Kernel implements Machine {
     this.handle(host, actor, event)
   }
 
-  /** The process that has claimed what a message to the host is for. */
+  /** The slot of the process that has bound this message's destination. */
   #boundTo(host: Host, body: Body): number | undefined {
     for (const name of this.setup.fabric.bindingsOf(host.id, this.#fabric, body, host.actors[0]?.state ?? {})) {
       const slot = host.bindings.get(name)
@@ -462,7 +471,7 @@ export class Kernel implements Machine {
     this.within(host, stack, (context) => this.setup.fabric.refuse(context, event))
   }
 
-  /** Gives an event to a running actor. */
+  /** Delivers an event to a running actor. */
   handle(host: Host, actor: Actor, event: Event): void {
     if (event.timer !== "") actor.timers.delete(event.timer)
     const program = this.setup.programs[actor.program]

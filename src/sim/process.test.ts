@@ -35,7 +35,7 @@ const memory = (kernel: Kernel | undefined): { calls: number; saved: number } =>
   kernel?.hosts[host - 1]?.actors[1]?.state as never
 
 describe("a process", () => {
-  it("is seen by who overlooks the world as long as it runs", () => {
+  it("can be inspected only while it runs", () => {
     const world = new World(gossipSetup(7))
     const [all = 0, ...later] = ["process/start", "process/stop", "process/start"].map((word) => {
       order(world, word)
@@ -55,7 +55,7 @@ describe("a process", () => {
     expect(events).toEqual([])
   })
 
-  it("loses nothing while it hangs: what came meanwhile is handled afterwards, in order", () => {
+  it("handles the events that arrived during a hang afterwards, in order", () => {
     const world = new World(gossipSetup(7))
     world.run(seconds(5))
     order(world, "process/hang")
@@ -70,7 +70,7 @@ describe("a process", () => {
     expect(memory(world.kernels[0]).calls).toBeGreaterThan(calls)
   })
 
-  it("is started again by init after its restart time when it is killed, with an empty memory and its disk", () => {
+  it("is restarted by init after a kill, with fresh state and its old disk", () => {
     const world = new World(gossipSetup(7))
     world.run(seconds(5))
     const before = memory(world.kernels[0]).calls
@@ -83,7 +83,7 @@ describe("a process", () => {
     expect(memory(world.kernels[0]).saved).toBeGreaterThanOrEqual(before - 1)
   })
 
-  it("stays ended when it was stopped, until it is started", () => {
+  it("stays stopped until it is started", () => {
     const world = new World(gossipSetup(7))
     world.run(seconds(5))
     order(world, "process/stop")
@@ -99,7 +99,7 @@ describe("a disk", () => {
   const count = (world: World, table: "view" | "durable"): unknown =>
     world.kernels[0]?.hosts[host - 1]?.disk[table].get("count")
 
-  it("keeps through a crash exactly what a finished sync covers", () => {
+  it("keeps exactly the synced writes through a crash", () => {
     const world = new World(gossipSetup(11))
     world.run(seconds(5))
     while (count(world, "view") === count(world, "durable")) world.step()
@@ -109,7 +109,7 @@ describe("a disk", () => {
     expect(count(world, "view")).toBe(durable)
   })
 
-  it("keeps a file where it was moved to during a sync, and a checkpoint from before keeps it where it was", () => {
+  it("keeps a move made during a sync, without affecting an earlier checkpoint", () => {
     const disk = newDisk({ here: 1 })
     disk.syncing.set(1, disk.view.clone())
     const kept = cloneDisk(disk)
@@ -140,7 +140,7 @@ describe("a frozen machine", () => {
     return net
   }
 
-  it("starts after its thaw what init was to start meanwhile", () => {
+  it("performs pending restarts after it resumes", () => {
     const net = new EchoWorld()
     net.fault("process/kill", serverHost)
     net.fault("host/hang", serverHost)
@@ -151,7 +151,7 @@ describe("a frozen machine", () => {
     expect(serverOf(net)).toBe("running")
   })
 
-  it("ends no process, and so tells no peer, until it thaws", () => {
+  it("kills no process, and so closes no connection, until it resumes", () => {
     const net = watching()
     net.fault("host/hang", serverHost)
     net.fault("process/kill", serverHost)
@@ -162,28 +162,25 @@ describe("a frozen machine", () => {
     expect(net.got(clientHost, "failed")).toHaveLength(1)
   })
 
-  it.each(["host", "process"] as const)(
-    "handles what it held before what arrives at the instant of its thaw (%s)",
-    (what) => {
-      const net = watching()
-      net.fault(`${what}/hang`, clientHost)
-      net.tell(serverHost, { type: "push", n: 1 })
-      net.world.run(seconds(2))
-      let arrival = 0 as Micros
-      for (const kernel of net.world.kernels)
-        kernel.observer = { sent: ({ at, timer }) => void (arrival = timer === "" ? at : arrival) }
-      net.tell(serverHost, { type: "push", n: 2 })
-      net.world.run((net.world.now + 1) as Micros)
-      net.world.input(actorId(clientHost, 0), { type: `${what}/resume`, process: "client" } as Body, arrival)
-      net.world.run(seconds(3))
-      expect(
-        net.got(clientHost, "chunk").flatMap(([, delivery]) => (delivery.type === "chunk" ? delivery.items : [])),
-      ).toEqual([1, 2])
-    },
-  )
+  it.each(["host", "process"] as const)("handles held events before those that arrive as it resumes (%s)", (what) => {
+    const net = watching()
+    net.fault(`${what}/hang`, clientHost)
+    net.tell(serverHost, { type: "push", n: 1 })
+    net.world.run(seconds(2))
+    let arrival = 0 as Micros
+    for (const kernel of net.world.kernels)
+      kernel.observer = { sent: ({ at, timer }) => void (arrival = timer === "" ? at : arrival) }
+    net.tell(serverHost, { type: "push", n: 2 })
+    net.world.run((net.world.now + 1) as Micros)
+    net.world.input(actorId(clientHost, 0), { type: `${what}/resume`, process: "client" } as Body, arrival)
+    net.world.run(seconds(3))
+    expect(
+      net.got(clientHost, "chunk").flatMap(([, delivery]) => (delivery.type === "chunk" ? delivery.items : [])),
+    ).toEqual([1, 2])
+  })
 })
 
-it("starts no process of a machine before it has booted, even one that was to be started again", () => {
+it("starts no process before the machine has booted, even one with a pending restart", () => {
   const net = new EchoWorld()
   const condition = (): string | undefined => net.world.kernels[0]?.hosts[serverHost - 1]?.actors[1]?.condition
   net.fault("process/kill", serverHost)
@@ -195,7 +192,9 @@ it("starts no process of a machine before it has booted, even one that was to be
   expect(condition()).toBe("running")
 })
 
-/** A world of one host that runs one program; it is started again a second after its end, and its disk takes three seconds to sync. */
+/**
+ * A world with one host and one program, which restarts a second after it exits. Its disk takes three seconds to sync.
+ */
 function worldOf(handle: Program["handle"]): World {
   const program: Program = {
     name: "lone",
@@ -220,7 +219,7 @@ function worldOf(handle: Program["handle"]): World {
 const lone = actorId(1 as HostId, 1)
 const itsHost = actorId(1 as HostId, 0)
 
-it("hears nothing in its next life of what its last one sent, synced or armed, before its end or after", () => {
+it("a restarted process receives no messages, syncs or timers from its previous incarnation", () => {
   const heard: string[] = []
   const world = worldOf((_state, body, context) => {
     heard.push(body.type)
@@ -237,7 +236,7 @@ it("hears nothing in its next life of what its last one sent, synced or armed, b
   expect(heard).toEqual(["turn", "turn"])
 })
 
-it("may set a timer for a time that never comes, which replaces the one before", () => {
+it("setting a timer for `never` cancels the previous one", () => {
   const heard: string[] = []
   const world = worldOf((_state, body, context) => {
     heard.push(body.type)
@@ -248,7 +247,7 @@ it("may set a timer for a time that never comes, which replaces the one before",
   expect(heard).toEqual(["turn"])
 })
 
-it("lets go, when it thaws, of a timer that something held before it replaced", () => {
+it("a resumed process skips a held timer that an earlier held event replaced", () => {
   const heard: [string, number][] = []
   const world = worldOf((_state, body, context) => {
     heard.push([body.type, context.now / 1_000_000])
@@ -264,7 +263,7 @@ it("lets go, when it thaws, of a timer that something held before it replaced", 
   ])
 })
 
-it("has on its disk after a crash what it wrote before a finished sync began, and nothing that it wrote while the disk was at it", () => {
+it("a crash keeps the writes made before a completed sync started, but not those made during it", () => {
   const leftAfter = (crash: Micros): string[] | undefined => {
     const world = worldOf((_state, body, context) => {
       context.disk.write(body.type, true)
@@ -281,7 +280,7 @@ it("has on its disk after a crash what it wrote before a finished sync began, an
   expect(leftAfter(seconds(8))).toEqual(["later", "meanwhile", "synced", "turn"])
 })
 
-it("has on its disk what a process wrote last, once anybody syncs after it", () => {
+it("an exited process's last write becomes durable with the next sync by any process", () => {
   const world = worldOf((_state, _body, context) => {
     if (context.incarnation === 1) {
       context.disk.write("last words", true)
@@ -294,8 +293,8 @@ it("has on its disk what a process wrote last, once anybody syncs after it", () 
   expect(world.kernels[0]?.hosts[0]?.disk.view.keys()).toEqual(["last words"])
 })
 
-describe("a process that somebody keeps running because of a file", () => {
-  /** Remembers which files it was told of, and what became of its child. */
+describe("a file-managed process", () => {
+  /** Records file notifications and its child's state changes. */
   const keeper: Program<{ told: readonly string[] }> = {
     name: "keeper",
     start(context) {
@@ -326,7 +325,7 @@ describe("a process that somebody keeps running because of a file", () => {
   const told = (world: World): readonly string[] =>
     (hostIn(world).actors[1]?.state as { told: readonly string[] } | undefined)?.told ?? []
 
-  it("is stopped by moving the file away and started by moving it back; its keeper is told, and a crash changes nothing of that", () => {
+  it("is stopped and started by moving its file, which notifies its supervisor and survives a crash", () => {
     const world = worldOf()
     give(world, "process/stop")
     give(world, "process/stop")
@@ -340,13 +339,13 @@ describe("a process that somebody keeps running because of a file", () => {
     expect(hostIn(world).disk.view.get("/manifests/part")).toBe("manifest")
   })
 
-  it("is frozen, thawed and killed by its name like any other, and its keeper is told", () => {
+  it("can be frozen, resumed and killed by name, which notifies its supervisor", () => {
     const world = worldOf()
     for (const type of ["process/hang", "process/resume", "process/kill"]) give(world, type)
     expect(told(world)).toEqual(["process/halted", "process/continued", "process/ended"])
   })
 
-  it("is told of what init keeps, too: that it has ended, is frozen, thaws or begins again", () => {
+  it("has a supervisor that is also notified of changes to init's units", () => {
     const world = worldOf([
       ...spec.units,
       { name: "agent", program: "sleeper", config: null, restartMicros: seconds(1) },
@@ -355,7 +354,7 @@ describe("a process that somebody keeps running because of a file", () => {
     expect(told(world)).toEqual(["process/halted", "process/continued", "unit/ended", "unit/began"])
   })
 
-  it("does not draw the same again when it is started again", () => {
+  it("gets different random numbers after a restart", () => {
     const draws: number[] = []
     const drawer: Program = {
       ...sleeper,

@@ -1,15 +1,19 @@
 import { never, type Micros } from "../base/time.ts"
 import type { Event } from "./types.ts"
 
-/** The total order of events: time, then sending host, then that host's count. */
+/** The total order of events: time, then sending host, then that host's sequence number. */
 export function byOrder(a: Event, b: Event): number {
   return a.at - b.at || a.from - b.from || a.seq - b.seq
 }
 
-/** Events to come, in total order: a binary heap. Our own, since it is the kernel's heart: a library's cost a cluster of a thousand nodes 4 % more. */
+/**
+ * A binary heap of pending events in total order. It is hand-written because it is the kernel's hottest path: a library
+ * heap made a 1,000-node cluster 4% slower.
+ */
 export class EventQueue {
   readonly #events: Event[] = []
-  // Their times lie in an array of their own: nearly all comparisons are decided there, without a look at events that are long out of the processor's cache.
+  // Times are kept in a separate array. It decides nearly all comparisons without loading events that have left the CPU
+  // cache.
   readonly #times: number[] = []
 
   constructor(events: readonly Event[] = []) {
@@ -41,12 +45,12 @@ export class EventQueue {
     return this.#events.length
   }
 
-  /** The pending events in no particular order: what a checkpoint keeps. */
+  /** The pending events in no particular order, for a checkpoint. */
   snapshot(): readonly Event[] {
     return Object.freeze([...this.#events])
   }
 
-  /** Places an event at `from` or, as long as it comes before its parent, above. */
+  /** Inserts an event at `from` and sifts it up. */
   #rise(from: number, event: Event): void {
     let place = from
     while (place > 0) {
@@ -58,7 +62,7 @@ export class EventQueue {
     this.#put(place, event)
   }
 
-  /** Places an event at the root or, as long as a child comes before it, below. */
+  /** Inserts an event at the root and sifts it down. */
   #sink(event: Event): void {
     const { length } = this.#events
     let place = 0

@@ -1,9 +1,9 @@
 import { never, type Micros } from "../base/time.ts"
 
 /**
- * How far each shard may run, exclusively: until the other shards' earliest event plus the latency floor of the links that cross.
- * (A shard also stops `2 * floor` after its own first send across; the kernel sees to that while it runs.)
- * `nextAt[i]` is shard i's earliest pending event, messages on their way to it included.
+ * The exclusive time up to which each shard may run: the other shards' earliest event plus the minimum cross-shard
+ * latency. `nextAt[i]` is shard i's earliest pending event, including messages in flight to it. The kernel also stops a
+ * shard `2 * floor` after its own first cross-shard send.
  */
 export function windowEnds(nextAt: readonly Micros[], floor: Micros, until: Micros): Micros[] {
   return nextAt.map((_, shard) => {

@@ -99,7 +99,7 @@ describe("a history", () => {
     )
   })
 
-  it("is the same event by event, and events come in the total order", () => {
+  it("is the same when stepped event by event, in total order", () => {
     fc.assert(
       fc.property(seeds, strokes, (seed, list) => {
         let last = { at: -1, from: 0, seq: 0 }
@@ -120,7 +120,7 @@ describe("a history", () => {
     )
   })
 
-  it("goes on from a checkpoint as if nothing had been, and the first branch does not notice the fork", () => {
+  it("continues identically from a checkpoint, and a fork does not affect the original", () => {
     fc.assert(
       fc.property(seeds, strokes, fc.integer({ min: 0, max: 29_000_000 }), (seed, list, cut) => {
         const first = new World(setupOf(seed))
@@ -133,7 +133,7 @@ describe("a history", () => {
           end,
         )
         drive(first, after, end)
-        // Opened last: whatever the other two have done, the moment is as it was.
+        // Restored last, to check that the other two branches did not modify the checkpoint.
         const fork = drive(new World(setupOf(seed), { from: moment }), after, end)
         expect(first.hash()).toBe(straight(seed, list).hash())
         expect(fork.hash()).toBe(first.hash())
@@ -143,7 +143,7 @@ describe("a history", () => {
     )
   })
 
-  it("goes on from a moment as it was, whatever was thawed, ended, cut and written after it", () => {
+  it("restores a checkpoint unaffected by later resumes, stops, partitions and writes", () => {
     const hung = ["host/hang", "process/hang"].map((word, i): Stroke => ({ at: 3_000_000 + i, host: 3 + i, word }))
     const undone = ["host/resume", "process/resume", "process/stop", "net/rule"].map((word, i): Stroke => ({
       at: 7_000_000 + i,
@@ -164,7 +164,7 @@ describe("a history", () => {
     }
   })
 
-  it("follows from its recorded inputs alone", () => {
+  it("is determined by its recorded inputs alone", () => {
     fc.assert(
       fc.property(seeds, strokes, (seed, list) => {
         const first = straight(seed, list)

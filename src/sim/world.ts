@@ -9,29 +9,31 @@ import type { Input } from "./recording.ts"
 import { hostOf, type ActorId, type Body, type Event, type HostId } from "./types.ts"
 import { windowEnds } from "./windows.ts"
 
-/** How a world is split: which shard each host belongs to, and the least latency of links that cross. */
+/** How a world is sharded: each host's shard, and the minimum latency between shards. */
 export interface Split {
   readonly shards: number
   readonly shardOf: (host: HostId) => number
   readonly floor: Micros
-  /** What happens to messages on their way to another shard; workers clone them. */
+  /** Transforms messages sent between shards, for example by cloning them as workers do. */
   readonly carry?: (events: readonly Event[]) => readonly Event[]
 }
 
-/** A moment of a whole world. */
+/** A checkpoint of a whole world. */
 export interface Moment {
   readonly now: Micros
   readonly kernels: readonly Checkpoint[]
   readonly inputs: readonly Input[]
 }
 
-/** A world in one thread: one kernel or several that advance in windows, with the inputs that were given to it. */
+/** A world in one thread, with its inputs. It has one kernel, or several that advance in time windows. */
 export class World {
   readonly kernels: readonly Kernel[]
   readonly #split: Split | undefined
   #inputs: readonly Input[]
 
-  /** A new world, or a fork of `from`: the first branch and the fork share every frozen object and never see each other again. */
+  /**
+   * Creates a world, or a fork of `from`. A fork shares frozen objects with the original, but is otherwise independent.
+   */
   constructor(
     setup: Setup,
     options: { readonly split?: Split; readonly from?: Moment; readonly observer?: Observer } = {},
@@ -46,7 +48,7 @@ export class World {
     for (const kernel of this.kernels) kernel.observer = options.observer
   }
 
-  /** Everything up to and including this instant that was to happen has happened. */
+  /** The current time. All events up to and including it have been handled. */
   get now(): Micros {
     return Math.max(...this.kernels.map((kernel) => kernel.now)) as Micros
   }
@@ -59,7 +61,7 @@ export class World {
     return this.#inputs
   }
 
-  /** Runs through `until` (inclusive); gives the number of events. Stops early after about `eventsMax`. */
+  /** Runs through `until` (inclusive), and returns the number of events. Stops early after about `eventsMax`. */
   run(until: Micros, eventsMax = Infinity): number {
     const end = (until + 1) as Micros
     const [first] = this.kernels
@@ -98,11 +100,12 @@ export class World {
     }
   }
 
-  /** Handles the next event of the total order; undefined where nothing is pending before `until`. */
+  /** Handles the next event in total order. Returns undefined if none is pending before `until`. */
   step(until: Micros = never): Event | undefined {
     while (this.nextAt < until) {
       const next = this.kernels.toSorted((a, b) => compareHeads(a, b))[0]
-      // Not past the shard's own next instant: what follows a replaced timer may come after another shard's event.
+      // Stop after this shard's next instant. If that event is a replaced timer, the one after it may be later than
+      // another shard's.
       const event = next?.step((next.nextAt + 1) as Micros)
       if (next && next.outbox.length > 0) {
         const sent = next.outbox
@@ -114,14 +117,14 @@ export class World {
     return undefined
   }
 
-  /** Takes an input from the outside at `at`, or right after now. */
+  /** Schedules an input at `at`, by default just after now. */
   input(to: ActorId, body: Body, at: Micros = (this.now + 1) as Micros): Input {
     const input = Object.freeze({ at, number: this.#inputs.length + 1, to, body })
     this.give([input])
     return input
   }
 
-  /** Takes stamped inputs, of a recording for instance. */
+  /** Schedules inputs that already have timestamps, such as those of a recording. */
   give(inputs: readonly Input[]): void {
     this.#inputs = Object.freeze([...this.#inputs, ...inputs])
     for (const { at, number, to, body } of inputs) for (const kernel of this.kernels) kernel.input(at, number, to, body)
@@ -139,7 +142,7 @@ export class World {
     return this.kernels.flatMap((kernel) => kernel.takeOutputs())
   }
 
-  /** The hash of everything that has happened: equal for equal histories, whatever the shards. */
+  /** The hash of the history so far. It does not depend on sharding. */
   hash(): string {
     const chains = new Map<HostId, string>()
     for (const kernel of this.kernels)

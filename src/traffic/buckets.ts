@@ -1,31 +1,31 @@
 import type { Table } from "../base/table.ts"
 import type { Micros } from "../base/time.ts"
 
-/** Why a request has no answer that is one. */
+/** Why a request failed. */
 export type Failure = "refused" | "timeout" | "reset" | "unreachable" | "dns" | "5xx"
 
 type Counts = Readonly<Record<string, number>>
 
 /**
- * What a flow did in a span of time: requests are counted when they are sent, answers and errors when they are there, as a dashboard
- * does. So what is sent in all is what was answered, what failed, and what is open.
+ * A flow's counts for one time span. As on a dashboard, requests are counted when sent, and responses and errors when
+ * they arrive. In total, sent equals succeeded plus failed plus in flight.
  */
 export interface Bucket {
   readonly at: Micros
   readonly span: Micros
   readonly sent: number
-  /** Answers by class of their status. */
+  /** Responses by status class. */
   readonly ok: Counts
   /** By {@link Failure}. */
   readonly errors: Counts
-  /** Answers by {@link latencySlot}. */
+  /** Responses by {@link latencySlot}. */
   readonly latency: Readonly<Record<number, number>>
-  /** Answers, and failures, by address and port of the endpoint, as far as it is known. */
+  /** Responses and failures by endpoint address and port, if known. */
   readonly endpoints: Counts
   readonly failing: Counts
 }
 
-/** The same while it is counted: a plain record of an actor's state. */
+/** The bucket that is still being counted, as a plain record in an actor's state. */
 export interface Counting {
   at: Micros
   sent: number
@@ -49,7 +49,7 @@ export const counting = (at: Micros): Counting => ({
   failing: {},
 })
 
-/** Endpoints that a bucket tells apart; the others are one. */
+/** The number of endpoints that a bucket counts separately. The rest are combined. */
 const endpointsMax = 50
 const otherEndpoints = "other"
 
@@ -57,7 +57,10 @@ export function addTo(counts: Record<string, number>, key: string, by = 1): void
   counts[key] = (counts[key] ?? 0) + by
 }
 
-/** Apart from {@link addTo}: an engine keeps what is named by a number in another way, and is slow where it meets both. */
+/**
+ * Separate from {@link addTo}, because JavaScript engines store numeric keys differently and a function that sees both
+ * kinds is slow.
+ */
 export function addToSlot(counts: Record<number, number>, slot: number, by = 1): void {
   counts[slot] = (counts[slot] ?? 0) + by
 }
@@ -66,24 +69,27 @@ export function addEndpoint(counts: Record<string, number>, key: string, by = 1)
   addTo(counts, key in counts || Object.keys(counts).length < endpointsMax ? key : otherEndpoints, by)
 }
 
-/** A span that is over: nobody counts in it any more. */
+/** Closes a bucket whose time span has ended. */
 export const closed = (counts: Counting): Bucket => ({ ...counts, span: tick })
 
-/** Microseconds in slots of which each is a quarter of an octave: at most 25 % wide. Whole numbers only. */
+/**
+ * The histogram slot for a latency in whole microseconds. There are four slots per doubling, so each is at most 25%
+ * wide.
+ */
 export function latencySlot(micros: Micros): number {
   if (micros < 4) return Math.max(0, micros)
   const octave = 31 - Math.clz32(micros)
   return 4 * octave + ((micros >> (octave - 2)) & 3)
 }
 
-/** Where a slot ends: the latency that none of its answers exceeds. */
+/** The highest latency in a slot. */
 export function slotEnd(slot: number): Micros {
   if (slot < 8) return slot as Micros
   const octave = Math.floor(slot / 4)
   return ((5 + (slot % 4)) * (1 << (octave - 2)) - 1) as Micros
 }
 
-/** The latency within which that share of answers came, of `permille` 1 to 1,000; undefined without answers. */
+/** The latency percentile for `permille`, from 1 to 1,000. Undefined if there are no responses. */
 export function percentile(latency: Bucket["latency"], permille: number): Micros | undefined {
   const slots = Object.keys(latency)
     .map(Number)
@@ -98,7 +104,7 @@ export function percentile(latency: Bucket["latency"], permille: number): Micros
   return undefined
 }
 
-/** Several spans as one. */
+/** Merges buckets into one. */
 function merged(at: Micros, span: Micros, buckets: readonly Bucket[]): Bucket {
   const all = counting(at)
   for (const bucket of buckets) {
@@ -112,21 +118,21 @@ function merged(at: Micros, span: Micros, buckets: readonly Bucket[]): Bucket {
   return { ...all, span }
 }
 
-/** A flow's past, by the time at which a span begins; fine near the present and coarse far back. */
+/** A flow's buckets by start time. Recent ones are fine-grained and older ones coarser. */
 export interface History {
   readonly tenths: Table<number, Bucket>
   readonly seconds: Table<number, Bucket>
   readonly tens: Table<number, Bucket>
 }
 
-/** A minute of tenths, a quarter of an hour of seconds, and a day of tens of seconds. */
+/** Keeps a minute of 100 ms buckets, 15 minutes of 1 s buckets, and a day of 10 s buckets. */
 const levels = [
   { from: "tenths", to: "seconds", span: 1_000_000 as Micros, keeps: 60_000_000 },
   { from: "seconds", to: "tens", span: 10_000_000 as Micros, keeps: 900_000_000 },
 ] as const
 const tensMax = 8_640
 
-/** Keeps a span that is over; what is old by now is put together with its neighbours. */
+/** Adds a closed bucket, and merges older buckets into coarser ones. */
 export function keep(history: History, bucket: Bucket): void {
   history.tenths.set(bucket.at, bucket)
   for (const { from, to, span, keeps } of levels) {
@@ -144,14 +150,14 @@ export function keep(history: History, bucket: Bucket): void {
   while (history.tens.size > tensMax) history.tens.delete(history.tens.first()?.[0] ?? 0)
 }
 
-/** All that is kept, oldest first. */
+/** All buckets, oldest first. */
 export const bucketsOf = ({ tens, seconds, tenths }: History): readonly Bucket[] => [
   ...tens.values(),
   ...seconds.values(),
   ...tenths.values(),
 ]
 
-/** Answers and failures of a span. */
+/** The total responses and failures in a bucket. */
 export const answersOf = ({ ok }: Bucket): number => sumOf(ok)
 export const failuresOf = ({ errors }: Bucket): number => sumOf(errors)
 

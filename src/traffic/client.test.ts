@@ -7,7 +7,7 @@ import { answersOf, bucketsOf, failuresOf, latencySlot, percentile, slotEnd } fr
 import type { FlowState, TrafficState } from "./memory.ts"
 import { flowsMax, noFlows, readTarget, refusalOf, runningAfter, type FlowSpec, type TrafficInput } from "./flows.ts"
 
-/** Two nodes with a Pod each, and the machine from which the traffic comes. */
+/** Two nodes with one Pod each, and the machine that sends the traffic. */
 class Net {
   readonly world = new World(trafficSetup)
 
@@ -41,7 +41,7 @@ class Net {
     return (this.state(3, 2) as TrafficState).flows["f"] as FlowState
   }
 
-  /** What the history says in all, with what is counted now. */
+  /** The totals of the history and the current bucket. */
   get sums(): { readonly sent: number; readonly ok: number; readonly errors: number; readonly open: number } {
     const { history, now, open } = this.flow
     const buckets = [...bucketsOf(history), { ...now, span: 0 as Micros }]
@@ -74,7 +74,7 @@ describe("a flow", () => {
     expect(Math.abs(one - other)).toBeLessThan(150)
   })
 
-  it("changes its rate, stops, and leaves nothing open", () => {
+  it("changes its rate, stops, and leaves no request in flight", () => {
     const net = new Net()
     net.traffic(start())
     net.run(10)
@@ -89,7 +89,7 @@ describe("a flow", () => {
     expect(net.sums).toEqual({ sent, ok: sent, errors: 0, open: 0 })
   })
 
-  it("times out on the dead endpoint's share from the crash on", () => {
+  it("times out on a crashed endpoint's share of the requests", () => {
     const net = new Net()
     net.traffic(start({ rate: 50 }))
     net.run(10)
@@ -122,7 +122,7 @@ describe("a flow", () => {
     expect(Object.keys(net.errors())).toEqual([kind])
   })
 
-  it("counts errors of servers, and other answers by their class", () => {
+  it("counts 5xx responses as errors, and other responses by status class", () => {
     const net = new Net(["10.244.1.2"])
     net.traffic(start())
     net.input(1, 2, { type: "status", status: 404 } as Body)
@@ -134,7 +134,7 @@ describe("a flow", () => {
     expect(bucketsOf(net.flow.history)[5]?.ok).toEqual({ "4xx": 1 })
   })
 
-  it("from outside asks each node in its turn, which pass on what is not theirs", () => {
+  it("from outside sends to each node in turn, which forwards to the endpoint", () => {
     const net = new Net(["10.244.2.2"])
     net.traffic(start({ target: "node:30080", from: "outside" }))
     net.run(5)
@@ -144,8 +144,8 @@ describe("a flow", () => {
   })
 })
 
-describe("a name", () => {
-  it("is asked for once, and its Service gets the requests", () => {
+describe("a DNS name", () => {
+  it("is resolved once, and its Service gets the requests", () => {
     const net = new Net()
     net.traffic(start({ target: "web", rate: 100 }))
     net.run(5)
@@ -159,7 +159,7 @@ describe("a name", () => {
     expect(trace?.steps[0]?.chains).toEqual(expect.arrayContaining(["OUTPUT", "KUBE-SERVICES", "KUBE-SVC-WEB"]))
   })
 
-  it("that is none, or that nobody can tell, is a failure of its own", () => {
+  it("that does not exist, or gets no DNS response, counts as a DNS failure", () => {
     const net = new Net()
     net.traffic(start({ target: "webb" }))
     net.run(5)
@@ -178,8 +178,8 @@ describe("a name", () => {
   })
 })
 
-describe("a flow that keeps its connections", () => {
-  it("stays with the endpoint that it had, also where rules say otherwise by now", () => {
+describe("a flow with keep-alive", () => {
+  it("stays with its endpoint after the rules change", () => {
     const net = new Net(["10.244.1.2"])
     net.traffic(start({ keepAlive: true }))
     net.run(5)
@@ -190,7 +190,7 @@ describe("a flow that keeps its connections", () => {
     expect(net.flow.traces.last()?.[1]).toMatchObject({ reused: true, endpoint: "10.244.1.2:80" })
   })
 
-  it("opens a new one where the server has ended, and no request fails", () => {
+  it("reconnects without a failed request when the server exits", () => {
     const net = new Net(["10.244.1.2"])
     net.traffic(start({ keepAlive: true }))
     net.run(5)
@@ -205,7 +205,7 @@ describe("a flow that keeps its connections", () => {
 describe("inputs", () => {
   const refused = (input: Partial<FlowSpec>): string | undefined => refusalOf(noFlows, start(input))?.say
 
-  it("are refused by the name of what is wrong", () => {
+  it("are rejected with a reason that names the invalid field", () => {
     expect(refused({})).toBeUndefined()
     expect(refused({ rate: 20_001 })).toBe("flow/rate")
     expect(refused({ rate: 1.5 })).toBe("flow/rate")
@@ -217,7 +217,7 @@ describe("inputs", () => {
     expect(refusalOf(noFlows, { type: "traffic/stop", id: "x" })).toEqual({ say: "flow/none", about: { id: "x" } })
   })
 
-  it("are bounded in number and together", () => {
+  it("are limited in number of flows and total rate", () => {
     const many = Array.from({ length: flowsMax }, (_, i) => start({ id: `f${i}`, rate: 1_000 })).reduce(
       runningAfter,
       noFlows,
@@ -230,7 +230,7 @@ describe("inputs", () => {
     expect(refusalOf(slow, start({ id: "one-more" }))).toEqual({ say: "flow/many", about: { max: 20 } })
   })
 
-  it("name targets as a learner would", () => {
+  it("accept short names, nodes and addresses as targets", () => {
     expect(readTarget("web")).toEqual({ type: "name", name: "web.default.svc.cluster.local", port: 80 })
     expect(readTarget("web.shop.svc:8080")).toEqual({ type: "name", name: "web.shop.svc.cluster.local", port: 8080 })
     expect(readTarget("node-2:30080")).toEqual({ type: "node", name: "node-2", port: 30080 })
@@ -240,7 +240,7 @@ describe("inputs", () => {
 })
 
 describe("history", () => {
-  it("grows coarse with age and keeps its sums", () => {
+  it("gets coarser with age and preserves its totals", () => {
     const net = new Net()
     net.traffic(start({ rate: 20 }))
     net.run(1_200)
@@ -252,7 +252,7 @@ describe("history", () => {
     expect(net.sums.ok + net.sums.errors + net.sums.open).toBe(net.sums.sent)
   })
 
-  it("tells percentiles to a quarter of an octave", () => {
+  it("reports percentiles to within 25%", () => {
     for (const micros of [0, 1, 3, 4, 7, 8, 1_000, 65_535, 2_000_000]) {
       expect(slotEnd(latencySlot(micros as Micros))).toBeGreaterThanOrEqual(micros)
       expect(slotEnd(latencySlot(micros as Micros))).toBeLessThanOrEqual(micros * 1.25 + 1)

@@ -44,17 +44,17 @@ import type { FlowState, Open, TrafficState } from "./memory.ts"
 import { learn, lookUp, notLearned, type Known } from "./names.ts"
 import { keepTrace, type Trace } from "./traces.ts"
 
-/** Requests without an answer, of one flow; more are not sent. */
+/** The limit on requests in flight per flow. Further requests are not sent. */
 const openMax = 50_000
-/** Connections of a flow that are kept open for later. */
+/** The limit on idle keep-alive connections per flow. */
 const idleMax = 100
-/** Requests that are due within so long of each other are sent at once. */
+/** Requests due within this many microseconds of each other are sent together. */
 const paceMin = 1_000
-/** Behind its plan by so much, as after a hang, a flow begins a new one. */
+/** A flow that falls this far behind, for example after a hang, restarts its schedule. */
 const behindMax = 1_000_000
 const agent = "orrery-traffic/1.0"
 
-/** Sends requests and counts what becomes of them. It is told what to send by inputs; see {@link TrafficInput}. */
+/** Sends requests and counts their outcomes. Inputs control it; see {@link TrafficInput}. */
 export const trafficClient: Program<TrafficState> = {
   name: "traffic",
   start: beginTraffic,
@@ -74,7 +74,7 @@ function hear(state: TrafficState, body: Body, context: Context): void {
   } else if (isDatagramRefused(body)) unnamed(state, context, body.payload)
 }
 
-/** What a server says, as far as it matters here. */
+/** The fields of a server's response that the client uses. */
 interface Answer extends Body {
   readonly tag: string
   readonly result: { readonly type: string; readonly status?: number }
@@ -106,7 +106,7 @@ function begin(
   const target = readTarget(wanted)
   if (!target) return
   const history: History = { tenths: new Table(), seconds: new Table(), tens: new Table() }
-  // What a stopped flow of that name has seen is forgotten, and the oldest one that is stopped where there are many.
+  // A new flow replaces a stopped one with the same ID. If there are too many flows, the oldest stopped one is dropped.
   const stopped = Object.entries(state.flows).find(([, each]) => each.stopped)?.[0]
   if (stopped !== undefined && !(spec.id in state.flows) && Object.keys(state.flows).length >= 20)
     delete state.flows[stopped]
@@ -138,7 +138,7 @@ function begin(
   }
 }
 
-/** When the next request is due: on an even grid, and up to a fifth of its spacing later. */
+/** Schedules the next request at even intervals, with a jitter of up to a fifth of the interval. */
 function plan(flow: FlowState, context: Context): void {
   const { rate } = flow.spec
   if (context.now - flow.since > behindMax + 1_000_000) {
@@ -191,7 +191,7 @@ function send(state: TrafficState, context: Context, flow: FlowState): void {
     context.round("late", deadline as Micros, { type: "traffic/late" })
 }
 
-/** Sends a request on its way: along an open connection, or to whom its target stands for now. */
+/** Sends a request on an idle connection, or opens one to the target's current address. */
 function attempt(
   state: TrafficState,
   context: Context,
@@ -254,7 +254,7 @@ const askOf = ({ address }: TrafficState, { spec }: FlowState, number: number): 
     readonly tag: string
   }
 
-/** Whom the target stands for now; "asked" where the DNS has to say. */
+/** Resolves the flow's target. Returns "asked" while a DNS lookup is pending. */
 function addressOf(
   { names }: TrafficState,
   context: Context,
@@ -267,7 +267,7 @@ function addressOf(
   return known ? { address: known.addresses[0], name: nameOf(target.name, known) } : "asked"
 }
 
-/** As long as the DNS says nothing. */
+/** The trace's DNS details while there is no DNS response. */
 const unanswered = (target: Target): Trace["name"] =>
   target.type === "name"
     ? { name: target.name, address: "", server: clusterDns.address, micros: 0 as Micros, silent: true }
@@ -280,7 +280,10 @@ const nameOf = (name: string, { addresses, server, micros }: Known): Trace["name
   micros,
 })
 
-/** Of a named node, or of the next worker in turn: those that ever were, as nobody tells an outsider who has left. */
+/**
+ * The address of the named node, or of the next worker in turn. Removed workers are included, because an external
+ * client does not know that they are gone.
+ */
 function nodeAddress(context: Context, flow: FlowState, name: string | undefined): string | undefined {
   const { places } = fabricOf(context)
   if (name !== undefined) return places.find((place) => place.name === name)?.address
@@ -299,7 +302,7 @@ function openOf(
   return flow && open ? { flow, number, open } : undefined
 }
 
-/** TCP opens again as long as somebody waits. */
+/** Retransmits the SYN if the request is still in flight. */
 function again(state: TrafficState, context: Context, body: OpenAgain): void {
   const found = openOf(state, body.ask.tag)
   if (!found) return
@@ -337,7 +340,7 @@ function refusedOrReset(state: TrafficState, context: Context, { tag, error, pas
   const found = openOf(state, tag)
   if (!found) return
   const { flow, number, open } = found
-  // A connection that was closed while nobody used it: Go's client tries what it may repeat on a new one.
+  // An idle connection was closed. Go's client retries an idempotent request on a new one.
   if (error.code === "reset" && open.reused) return attempt(state, context, flow, number, open)
   fail(flow, context, number, error.code === "refused" || error.code === "unreachable" ? error.code : "reset", passed)
 }
@@ -378,7 +381,7 @@ const traceOf = (
   ...(open.drop && outcome === "timeout" ? { drop: open.drop } : {}),
 })
 
-/** Ends what has waited too long: within a flow the oldest is the first. */
+/** Fails the requests that have timed out. Each flow's requests are ordered oldest first. */
 function late(state: TrafficState, context: Context): void {
   let next = Infinity
   for (const id in state.flows) {
@@ -397,7 +400,7 @@ function late(state: TrafficState, context: Context): void {
   if (next < Infinity) context.round("late", next as Micros, { type: "traffic/late" })
 }
 
-/** A name is known: those who waited for it go on. */
+/** Sends the requests that were waiting for this name to resolve. */
 function named(state: TrafficState, context: Context, name: string | undefined): void {
   if (name === undefined) return
   for (const flow of flowsTo(state, name)) {
@@ -418,7 +421,7 @@ function unnamed(state: TrafficState, context: Context, payload: Json): void {
 const flowsTo = ({ flows }: TrafficState, name: string): readonly FlowState[] =>
   Object.values(flows).filter(({ target }) => target.type === "name" && target.name === name)
 
-/** What is counted now; a span that is over is closed. */
+/** Returns the current bucket, closing the previous one if its time span has ended. */
 function countingNow(flow: FlowState, { now }: Pick<Context, "now">): Counting {
   const at = tickOf(now)
   if (flow.now.at === at) return flow.now

@@ -4,23 +4,23 @@ import { addressPool } from "../cloud/load-balancer.ts"
 import { clusterDns } from "../net/resolver.ts"
 import type { Body } from "../sim/types.ts"
 
-/** Requests that somebody sends at a steady rate, whatever becomes of them: an open model, as of `hey -q` and vegeta. */
+/** Requests sent at a steady rate regardless of their outcomes: an open load model, as in `hey -q` and vegeta. */
 export interface FlowSpec {
   readonly id: string
   /** "web", "web.shop", "web.shop.svc.cluster.local:8080", "10.96.0.7:80", "node:30080" (each node in its turn) or "node-2:30080". */
   readonly target: string
-  /** Requests a second. */
+  /** Requests per second. */
   readonly rate: number
   readonly path: string
-  /** How long its answer is waited for. */
+  /** The timeout for each request. */
   readonly timeoutMillis: number
-  /** Inside: from a machine that is on the cluster's network. Outside: from one that can reach only nodes and load balancers. */
+  /** An inside client is on the cluster's network. An outside client can reach only nodes and load balancers. */
   readonly from: "inside" | "outside"
-  /** Requests use connections that earlier ones have left open, and with them their targets. */
+  /** Whether requests reuse open connections, and therefore their endpoints. */
   readonly keepAlive: boolean
 }
 
-/** What the traffic client can be told; inputs of a recording. */
+/** Commands for the traffic client. They are recorded as inputs. */
 export type TrafficInput =
   | ({ readonly type: "traffic/start" } & FlowSpec)
   | { readonly type: "traffic/stop"; readonly id: string }
@@ -30,12 +30,12 @@ export const isTrafficInput = (body: Body): body is TrafficInput =>
   body.type === "traffic/start" || body.type === "traffic/stop" || body.type === "traffic/rate"
 
 export const flowsMax = 20
-/** Of one flow, and of all together; a second. */
+/** The maximum requests per second, for one flow and for all together. */
 const rateMax = 20_000
 const timeoutMillisMin = 100
 const timeoutMillisMax = 30_000
 
-/** What runs: rates by id. Frozen. */
+/** The rates of the running flows, by ID. Frozen. */
 export type Running = Readonly<Record<string, number>>
 
 export const noFlows: Running = Object.freeze({})
@@ -45,7 +45,7 @@ type Refusal =
   | Reason<"flow/none" | "flow/rate" | "flow/total" | "flow/taken" | "flow/many">
 export type TrafficReason = NonNullable<Refusal>
 
-/** Why an input is refused where these flows run; undefined where it is not. */
+/** Why an input is rejected given the running flows, or undefined if it is valid. */
 export function refusalOf(running: Running, input: TrafficInput): Refusal {
   const runs = Object.hasOwn(running, input.id)
   if (input.type === "traffic/stop") return runs ? undefined : because("flow/none", { id: input.id })
@@ -78,7 +78,7 @@ function refusalOfSpec({
   return from === "outside" && !isExposed ? because("flow/outside") : undefined
 }
 
-/** What runs after an input that was not refused. */
+/** The running flows after a valid input. */
 export function runningAfter(running: Running, input: TrafficInput): Running {
   const rest = Object.fromEntries(Object.entries(running).filter(([id]) => id !== input.id))
   return Object.freeze(input.type === "traffic/stop" ? rest : { ...rest, [input.id]: input.rate })
@@ -87,13 +87,13 @@ export function runningAfter(running: Running, input: TrafficInput): Running {
 export type Target =
   | { readonly type: "name"; readonly name: string; readonly port: number }
   | { readonly type: "address"; readonly address: string; readonly port: number }
-  /** Without a name each node in its turn. */
+  /** Without a name, targets each node in turn. */
   | { readonly type: "node"; readonly name: string | undefined; readonly port: number }
 
 const label = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?"
 const namePattern = new RegExp(`^${label}(\\.${label})*$`)
 
-/** A target in words; undefined where it is none. Short names are completed as a Pod of namespace "default" would. */
+/** Parses a target, or returns undefined. Short names are completed as for a Pod in the "default" namespace. */
 export function readTarget(text: string): Target | undefined {
   const [, host = "", digits] = /^([^:]{1,253})(?::(\d{1,5}))?$/.exec(text) ?? []
   const port = digits === undefined ? 80 : Number(digits)

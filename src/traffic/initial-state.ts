@@ -4,7 +4,7 @@ import type { Context } from "../sim/types.ts"
 import type { TrafficState } from "./memory.ts"
 import { noNames } from "./names.ts"
 
-/** A client that nobody has told anything. */
+/** The initial state of a traffic client, with no flows. */
 export const beginTraffic = (_: Context, config: Json): TrafficState => ({
   address: textAt(isObject(config) ? config : {}, "address"),
   names: noNames(),

@@ -8,16 +8,16 @@ import type { FlowSpec, Running, Target } from "./flows.ts"
 import type { Names } from "./names.ts"
 import type { Trace } from "./traces.ts"
 
-/** A request that has no answer yet. */
+/** A request in flight. */
 export interface Open {
   readonly at: Micros
-  /** Address and port, as far as this side knows whom its rules chose; "" while its name is being asked for. */
+  /** The address and port that this host's rules chose, if known. "" during the DNS lookup. */
   readonly endpoint: string
   readonly traced: boolean
-  /** What this machine's rules did with it, of what is traced. */
+  /** For a traced request, its path through this machine's rules. */
   readonly steps: readonly Step[]
   readonly name: Trace["name"]
-  /** Whether it went along a connection that was open before. */
+  /** Whether it reused an open connection. */
   readonly reused: boolean
   readonly drop?: PolicyDrop
 }
@@ -27,32 +27,32 @@ export interface FlowState {
   readonly target: Target
   readonly startedAt: Micros
   stopped: boolean
-  /** Requests are spaced evenly from here on, of which so many were planned; and when the next one is due. */
+  /** The start of the current schedule, the number of requests scheduled since then, and when the next is due. */
   since: Micros
   planned: number
   dueAt: Micros
   nextNumber: number
-  /** Whose turn among the nodes it is. */
+  /** The next node in round-robin order. */
   nextNode: number
   readonly open: Table<number, Open>
-  /** Numbers of those that wait for what their name stands for. */
+  /** The numbers of the requests waiting for DNS. */
   readonly waiting: Table<number, true>
-  /** Connections that stay open and that nobody uses now, by number: the last one is taken first, as Go's client does. */
+  /** Idle keep-alive connections, by number. The most recent is reused first, as in Go's client. */
   readonly idle: Table<number, Connected>
   nextIdle: number
-  /** Requests that were not sent, because too many were open. */
+  /** Requests that were not sent because too many were in flight. */
   unsent: number
   sent: number
   answered: number
   failed: number
-  /** All its answers by latency slot. */
+  /** All responses by latency slot. */
   readonly latencies: Record<string, number>
   now: Counting
   readonly history: History
-  /** When one was traced last. */
+  /** When a request was last traced. */
   tracedAt: Micros
   readonly traces: Table<number, Trace>
-  /** The last one of each kind of failure. */
+  /** The latest trace for each kind of failure. */
   readonly failing: Table<string, Trace>
 }
 
@@ -60,7 +60,7 @@ export interface TrafficState {
   /** This machine's own address. */
   readonly address: string
   readonly names: Names
-  /** Flows by id, those that were stopped included. */
+  /** Flows by ID, including stopped ones. */
   readonly flows: Record<string, FlowState>
   running: Running
 }

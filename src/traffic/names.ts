@@ -5,7 +5,7 @@ import { sendDatagram } from "../net/datagram.ts"
 import { clusterDns, isAnswer, isQuestion, patienceSeconds, type Question } from "../net/resolver.ts"
 import type { Context } from "../sim/types.ts"
 
-/** What is known of names, and what was asked: a cache that keeps answers as long as they say, as a resolver on the machine does. */
+/** A DNS cache and its pending queries. Like a local resolver, it keeps each response for its TTL. */
 export interface Names {
   readonly known: Table<string, Known>
   readonly asked: Table<string, Asked>
@@ -13,10 +13,10 @@ export interface Names {
 }
 
 export interface Known {
-  /** Empty where there is no such name. */
+  /** Empty if the name does not exist. */
   readonly addresses: readonly string[]
   readonly until: Micros
-  /** Where it came from and how long that took. */
+  /** The server that responded, and how long it took. */
   readonly server: string
   readonly micros: Micros
 }
@@ -31,7 +31,7 @@ export const noNames = (): Names => ({ known: new Table(), asked: new Table(), n
 const missingSeconds = 5
 const namesMax = 1_000
 
-/** What a name stands for; undefined while that is asked. */
+/** Returns the cached entry for a name. Otherwise sends a query, unless one is pending, and returns undefined. */
 export function lookUp(names: Names, context: Context, name: string): Known | undefined {
   const known = names.known.get(name)
   if (known && known.until > context.now) return known
@@ -44,7 +44,7 @@ export function lookUp(names: Names, context: Context, name: string): Known | un
   return undefined
 }
 
-/** An answer of the DNS; gives the name that it is about, or undefined where nobody has asked. */
+/** Caches a DNS response and returns its name. Returns undefined if it matches no pending query. */
 export function learn(names: Names, context: Context, payload: Json): string | undefined {
   if (!isAnswer(payload)) return undefined
   const { id, name, ttl, addresses } = payload
@@ -65,7 +65,7 @@ export function learn(names: Names, context: Context, payload: Json): string | u
   return name
 }
 
-/** Nobody listens where the DNS should be; gives the name that was asked for. */
+/** Handles a refused DNS query, and returns its name. */
 export function notLearned(names: Names, payload: Json): string | undefined {
   return isQuestion(payload) && names.asked.delete(payload.name) ? payload.name : undefined
 }

@@ -1,7 +1,7 @@
 import type { Member } from "../sim/machine.ts"
 import { actorId, type ActorId, type HostId } from "../sim/types.ts"
 
-/** The process that sends traffic, on the machine of users; undefined where there is none. */
+/** The traffic client's process on the users' machine, if there is one. */
 export function trafficOf(hosts: readonly Member[]): ActorId | undefined {
   const index = hosts.findIndex(({ spec, removed }) => spec.facts["role"] === "users" && !removed)
   const slot = hosts[index]?.spec.units.findIndex(({ program }) => program === "traffic") ?? -1

@@ -4,20 +4,23 @@ import type { Step } from "../net/passage.ts"
 import type { PolicyDrop } from "../net/policy-rules.ts"
 import type { ActorId } from "../sim/types.ts"
 
-/** The way of one request. */
+/** The trace of one request. */
 export interface Trace {
   readonly number: number
   readonly at: Micros
-  /** Until its answer, or until it failed. */
+  /** The time until its response or failure. */
   readonly micros: Micros
   readonly target: string
   /** An HTTP status, or a kind of failure. */
   readonly outcome: string
-  /** Address and port of who answered, or should have; "" where that is not known. */
+  /** The address and port of the endpoint that it was sent to, or "" if unknown. */
   readonly endpoint: string
-  /** It went along a connection that an earlier one had opened. */
+  /** Whether it reused an open connection. */
   readonly reused: boolean
-  /** What its name stood for, by which server, and how long that had taken; an answer may be older than the request. `silent`: none came. */
+  /**
+   * Its DNS lookup: the result, the server and the duration. The result may be cached from before the request. `silent`
+   * means that there was no response.
+   */
   readonly name:
     | {
         readonly name: string
@@ -27,14 +30,14 @@ export interface Trace {
         readonly silent?: true
       }
     | undefined
-  /** The hosts that it passed, with the chains of their rules; the last one is where it was answered. */
+  /** The hosts that it passed, with their netfilter chains. The last one responded. */
   readonly steps: readonly Step[]
   readonly server: ActorId | undefined
   /** Set if it timed out because a NetworkPolicy dropped it. */
   readonly drop?: PolicyDrop
 }
 
-/** Of the traced ones the last so many are kept. */
+/** The number of recent traces to keep. */
 const tracesMax = 20
 
 export function keepTrace(traces: Table<number, Trace>, trace: Trace): void {

@@ -17,12 +17,12 @@ type Read<F extends Fields> = {
 export const optional = <T>(shape: Shape<T>): Optional<T> => ({ optional: shape })
 
 interface Choice {
-  /** Fields of which exactly one must be there; with `none`, at most one. */
+  /** Exactly one of these fields must be present. With `none`, at most one. */
   readonly one: readonly string[]
   readonly none?: true
 }
 
-/** A mapping with fields of its own. What it does not know is named, with what it knows. */
+/** A mapping with a fixed set of fields. The error for an unknown field lists the valid ones. */
 export function record<F extends Fields>(fields: F, ...choices: readonly Choice[]): Shape<Read<F>> {
   const shapes = Object.entries(fields).map(
     ([name, field]) => [name, "optional" in field ? field.optional : field, !("optional" in field)] as const,

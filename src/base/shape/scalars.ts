@@ -2,7 +2,7 @@ import { parseDuration } from "../duration.ts"
 import type { Micros } from "../time.ts"
 import { scalar, type Shape } from "./shape.ts"
 
-/** A text of at most `max` characters; `like` says what it must be where any text will not do. */
+/** A string of at most `max` characters. `like` describes the expected form in error messages. */
 export function text({
   max,
   pattern,

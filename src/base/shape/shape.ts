@@ -1,26 +1,26 @@
 import { isObject, type Json, type JsonObject } from "../json.ts"
 
 /**
- * What a part of a file must look like: said once, it reads what people write, tells what is wrong by the names of fields, and gives the JSON
- * Schema by which editors help.
+ * The schema for part of a file. One definition parses the input, reports errors by field path, and provides the JSON
+ * Schema for editors.
  */
 export interface Shape<T> {
-  /** JSON Schema, draft 7: what editors know. */
+  /** JSON Schema draft 7, which editors support. */
   readonly schema: JsonObject
   problems(value: Json, path: string): readonly Problem[]
-  /** The value, of which no problem is known. */
+  /** Converts a value that has passed `problems`. */
   take(value: Json): T
 }
 
 export interface Problem {
-  /** "spec.timeline[2].at"; "" for the whole. */
+  /** For example "spec.timeline[2].at", or "" for the root. */
   readonly path: string
   readonly message: string
 }
 
 export type Shaped<S> = S extends Shape<infer T> ? T : never
 
-/** Foreign values may be deep, and what is said of them is cut. */
+/** Formats a value for an error message, truncated because input can be large. */
 export const quoted = (value: Json): string => {
   const text = JSON.stringify(value)
   return text.length > 60 ? `${text.slice(0, 57)}…` : text
@@ -28,7 +28,7 @@ export const quoted = (value: Json): string => {
 
 export const fieldAt = (path: string, field: string): string => (path === "" ? field : `${path}.${field}`)
 
-/** A shape of single values: one test, and one sentence for what fails it. */
+/** A shape for scalar values, with one check and one error message. */
 export function scalar<T>(schema: JsonObject, read: (value: Json) => T | undefined, wanted: string): Shape<T> {
   return {
     schema,
@@ -38,14 +38,14 @@ export function scalar<T>(schema: JsonObject, read: (value: Json) => T | undefin
   }
 }
 
-/** What was read, made into something else. */
+/** Transforms the value that a shape parses. */
 export const made = <T, U>(shape: Shape<T>, make: (value: T) => U): Shape<U> => ({
   schema: shape.schema,
   problems: (value, path) => shape.problems(value, path),
   take: (value) => make(shape.take(value)),
 })
 
-/** With words for whoever writes it. */
+/** Adds a description to the JSON Schema. */
 export const described = <T>(description: string, shape: Shape<T>): Shape<T> => ({
   ...shape,
   schema: { ...shape.schema, description },
@@ -75,7 +75,7 @@ export function list<T>(
   }
 }
 
-/** A mapping whose keys are names of the writer's own. */
+/** A mapping with user-chosen keys. */
 export function dictionary<T>(
   item: Shape<T>,
   { name, max }: { readonly name: RegExp; readonly max: number },
@@ -102,7 +102,7 @@ export function dictionary<T>(
   }
 }
 
-/** One of several shapes, told apart by whether they are texts, lists or mappings. */
+/** One of two shapes, chosen by the value's type: string, list or mapping. */
 export function either<T, U>(first: Shape<T>, second: Shape<U>): Shape<T | U> {
   const choose = (value: Json): Shape<T | U> => (typeOf(value) === first.schema["type"] ? first : second)
   return {

@@ -58,7 +58,7 @@ function toDouble(value: Value | undefined): number {
   return Number(value)
 }
 
-/** As string() gives it. */
+/** Implements string(). */
 export function written(value: Value | undefined): string {
   if (typeof value === "string") return value
   if (typeof value === "number" || typeof value === "bigint" || typeof value === "boolean") return String(value)
@@ -83,7 +83,10 @@ function size([value]: readonly Value[]): Value {
   return BigInt(value !== undefined && isFields(value) ? value.size : only(value, "bytes").length)
 }
 
-/** A part of a time, in UTC or at an offset ("-08:00"), or how many of them a duration has in all. */
+/**
+ * A getter for one component of a timestamp, in UTC or at an offset ("-08:00"). For a duration it returns the total in
+ * that unit.
+ */
 const part =
   (unit: bigint, within: bigint): Standard =>
   ([value, zone]) => {
@@ -92,7 +95,7 @@ const part =
     return (rest < 0n ? rest + within : rest) / unit
   }
 
-/** A time as the clocks there show it. */
+/** A timestamp shifted to local time in `zone`. */
 function shifted(value: Value | undefined, zone: Value | undefined): bigint {
   const at = only(value, "timestamp")
   if (zone === undefined || zone === "UTC" || zone === "") return at
@@ -101,7 +104,7 @@ function shifted(value: Value | undefined, zone: Value | undefined): bigint {
   return at + (sign === "-" ? -1n : 1n) * (BigInt(hours) * 60n + BigInt(minutes)) * 60n * second
 }
 
-/** A part of a date, of the day since 1970 on which it is. */
+/** A getter for one component of a date. `pick` receives the date and the days since 1970. */
 const ofDate =
   (pick: (date: readonly [year: number, month: number, date: number], day: number) => number): Standard =>
   ([value, zone]) => {
@@ -110,7 +113,10 @@ const ofDate =
     return BigInt(pick(civil(days), days))
   }
 
-/** Functions that make one type of another, and those of times. https://github.com/google/cel-spec/blob/master/doc/langdef.md#list-of-standard-definitions */
+/**
+ * Type conversions and time functions.
+ * https://github.com/google/cel-spec/blob/master/doc/langdef.md#list-of-standard-definitions
+ */
 export const conversions: Readonly<Record<string, Standard>> = {
   size,
   int: ([value]) => toWhole(value),

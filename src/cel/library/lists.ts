@@ -25,7 +25,7 @@ const extreme =
     return items.reduce((best, each) => (compare(each, best) * sign > 0 ? each : best))
   }
 
-/** What numbers and durations make together. */
+/** Implements the `+` operator. */
 export function add(a: Value, b: Value, spend: Spend): Value {
   if ((typeof a === "number" && typeof b === "number") || (typeof a === "string" && typeof b === "string"))
     return (a as number) + (b as number)
@@ -43,13 +43,13 @@ export function add(a: Value, b: Value, spend: Spend): Value {
 
 const wholeMax = 9_223_372_036_854_775_807n
 
-/** Whole numbers have 64 bits. */
+/** Throws if the value overflows int64. */
 export function checked(value: bigint): bigint {
   if (value > wholeMax || value < -wholeMax - 1n) throw new NoValue("integer overflow")
   return value
 }
 
-/** Sets gain what is new, lists whose items have keys take the later item in the place of the earlier. */
+/** Concatenates lists. Sets gain only new items. In map lists, an item replaces the earlier one with the same keys. */
 function joined(a: List, b: List, spend: Spend): List {
   if (a.kind === "atomic") return { ...a, items: [...a.items, ...b.items] }
   const isSame = (one: Value, other: Value): boolean =>
@@ -83,7 +83,7 @@ function indexIn(taken: readonly Value[], last: boolean, spend: Spend): Value {
 const reversed = (value: Value | undefined): Value =>
   typeof value === "string" ? Array.from(value).toReversed().join("") : listOf(itemsOf(value).toReversed())
 
-/** The functions of lists and sets. https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-list-library */
+/** List and set functions. https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-list-library */
 export const lists: Readonly<Record<string, Standard>> = {
   isSorted: ([list]) => itemsOf(list).every((item, i, items) => i === 0 || compare(items[i - 1] ?? null, item) <= 0),
   sum: ([list], spend) =>

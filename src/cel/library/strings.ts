@@ -2,7 +2,7 @@ import { RE2JS, RE2JSSyntaxException } from "re2js"
 import { memoised } from "../../base/memo.ts"
 import { listOf, noOverload, NoValue, type Spend, type Value } from "../values.ts"
 
-/** A function: what a method is called on comes first. */
+/** A library function. A method's receiver is the first argument. */
 export type Standard = (taken: readonly Value[], spend: Spend) => Value
 
 export const textOf = (value: Value | undefined): string => {
@@ -14,7 +14,7 @@ export const wholeOf = (value: Value | undefined): number => {
   return Number(value)
 }
 
-/** Positions count characters, not what JavaScript counts. */
+/** CEL indexes strings by code point, not by UTF-16 code unit. */
 const charactersOf = (value: Value | undefined): readonly string[] => Array.from(textOf(value))
 
 const within = (index: number, length: number): number => {
@@ -22,7 +22,7 @@ const within = (index: number, length: number): number => {
   return index
 }
 
-/** Goals and policies evaluate the same few patterns again and again. */
+/** Cached, because goals and policies evaluate the same few patterns repeatedly. */
 const compiled = memoised((pattern) => RE2JS.compile(pattern), 100)
 
 function expressionOf(pattern: string): RE2JS {
@@ -34,7 +34,7 @@ function expressionOf(pattern: string): RE2JS {
   }
 }
 
-/** Why a text is no regular expression. */
+/** The syntax error in a regular expression, if any. */
 export function expressionFault(pattern: string): string | undefined {
   try {
     expressionOf(pattern)
@@ -86,7 +86,7 @@ function split([text, between, limit]: readonly Value[]): Value {
   return listOf(most === 0 ? [] : [...parts.slice(0, most - 1), parts.slice(most - 1).join(textOf(between))])
 }
 
-/** The parts of a text that a pattern finds, one after the other. */
+/** The successive matches of a pattern, up to `most`. */
 function found(text: string, pattern: string, most: number, spend: Spend): readonly string[] {
   const expression = expressionOf(pattern)
   const parts: string[] = []
@@ -100,7 +100,7 @@ function found(text: string, pattern: string, most: number, spend: Spend): reado
 
 const spaces = /^[\s\u0085]+|[\s\u0085]+$/g
 
-/** The functions of texts. https://pkg.go.dev/github.com/google/cel-go/ext#Strings */
+/** String functions. https://pkg.go.dev/github.com/google/cel-go/ext#Strings */
 export const texts: Readonly<Record<string, Standard>> = {
   contains: onTexts((text, part) => text.includes(part)),
   startsWith: onTexts((text, part) => text.startsWith(part)),

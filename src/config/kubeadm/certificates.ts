@@ -92,7 +92,7 @@ export function readPair(
   return certificate === undefined || key === undefined ? undefined : { certificate, key }
 }
 
-/** The issuance for one of several keys that come from the same seed. */
+/** Derives the issuance parameters for one of several keys that share a seed. */
 export const issuanceFor = (issuance: Issuance, ...purpose: readonly string[]): Issuance => ({
   ...issuance,
   seed: [issuance.seed, ...purpose].join("/"),

@@ -81,7 +81,7 @@ export function kubeletFiles(server: string, node: NodeSettings, authority: KeyP
   return kubeletCredentialFiles(serverUrl(server), authority.certificate, pair)
 }
 
-/** What a kubelet has after TLS bootstrapping. */
+/** The files that a kubelet has after TLS bootstrapping. */
 export const kubeletCredentialFiles = (server: string, authority: string, { certificate, key }: KeyPair): Files => ({
   [kubeconfigPath("kubelet")]: kubeconfigText(server, authority, "default-auth", {
     "client-certificate": kubeletClientPath,

@@ -69,7 +69,10 @@ export const kubeletStartFiles = (configuration: string, flags: readonly string[
   [kubeletFlagsPath]: `KUBELET_KUBEADM_ARGS="${flags.join(" ")}"\n`,
 })
 
-/** The cluster's kubelet configuration with one node's runtime endpoint, and the file in which kubeadm remembers that. */
+/**
+ * The cluster's kubelet configuration with one node's runtime endpoint, and the file in which kubeadm stores that
+ * endpoint.
+ */
 export const runtimeEndpointFiles = (configuration: string, endpoint: string): Files => ({
   [kubeletConfigPath]: configuration.replace(
     /^containerRuntimeEndpoint:.*$/m,

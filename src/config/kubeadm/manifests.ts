@@ -12,7 +12,7 @@ import {
   type NodeSettings,
 } from "./settings.ts"
 
-/** What a manifest needs to know of its node and its cluster. */
+/** The cluster and node settings that a manifest depends on. */
 export interface Plane {
   readonly cluster: ClusterSettings
   readonly node: NodeSettings
@@ -86,7 +86,7 @@ interface ProbePaths {
   readonly scheme: "HTTP" | "HTTPS"
   readonly live: string
   readonly started: string
-  /** The part is asked for readiness only where kubeadm does so. */
+  /** Set only for components that kubeadm gives a readiness probe. */
   readonly ready?: string
 }
 
@@ -178,7 +178,7 @@ const facts: Readonly<Record<Component, (plane: Plane) => Facts>> = {
       "requestheader-extra-headers-prefix": "X-Remote-Extra-",
       "requestheader-group-headers": "X-Remote-Group",
       "requestheader-username-headers": "X-Remote-User",
-      // Ours: it tells itself what nodes and Pods use. Real clusters have a metrics-server beside it.
+      // Orrery only: the API server serves node and Pod metrics itself. Real clusters run metrics-server.
       "runtime-config": "metrics.k8s.io/v1beta1=true",
       "secure-port": "6443",
       "service-account-issuer": `https://kubernetes.default.svc.${clusterDomain}`,
@@ -219,7 +219,10 @@ const facts: Readonly<Record<Component, (plane: Plane) => Facts>> = {
   }),
 }
 
-/** kubeadm's probes: a part has four minutes to start, is ended when it has not answered for 80 s, and is asked each second whether it is ready. */
+/**
+ * kubeadm's probes. A component has four minutes to start, is restarted after 80 s of failed liveness probes, and is
+ * probed for readiness every second.
+ */
 function probesOf({ host, scheme, live, started, ready }: ProbePaths): JsonObject {
   const get = (path: string): JsonObject => ({
     httpGet: { host, path, port: "probe-port", scheme },

@@ -1,4 +1,4 @@
-// What kubeadm's phases are given. Each phase is a pure function that returns the files to write.
+// The inputs of kubeadm's phases. Each phase is a pure function that returns the files to write.
 import { addressAt, formatAddress, parseCidr } from "../../base/cidr.ts"
 
 /** File contents by absolute path. */

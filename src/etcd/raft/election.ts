@@ -13,10 +13,13 @@ import { askPeer, type PeerTag } from "./transport.ts"
 import type { Mark, VoteReply, VoteRequest } from "./messages.ts"
 import { lead } from "./replication.ts"
 
-/** So long watches outlast the last leader: then who watches learns that it may miss something. An election takes less. */
+/**
+ * How long watches stay open without a leader. They then end, so clients know that they may be missing changes. An
+ * election takes less time.
+ */
 const leaderlessMax = seconds(3)
 
-/** No leader was heard for long: a member asks whether the others would have it as one. Alone it need not ask. */
+/** Handles the election timeout by starting a pre-vote. A single member skips the pre-vote. */
 export function campaign(state: MemberState, context: Context): void {
   const { group } = state
   // Its configuration may be out of date by more than one member.
@@ -39,7 +42,7 @@ export function campaign(state: MemberState, context: Context): void {
   canvass(state, context)
 }
 
-/** Says once that nobody leads: where a majority is gone, nothing else would tell why the cluster stands still. */
+/** Records once that there is no leader. After quorum loss, nothing else would explain why the cluster has stalled. */
 function missLeader(state: MemberState, context: Context): void {
   const { group } = state
   group.leaderless = true
@@ -54,13 +57,13 @@ function missLeader(state: MemberState, context: Context): void {
   })
 }
 
-/** Says that somebody leads again. */
+/** Records that there is a leader again. */
 export function greetLeader({ group, leader }: MemberState, context: Context): void {
   group.leaderless = false
   context.because({ say: "etcd/led", about: { host: context.hostName, leader: nameOf({ group }, leader) }, read: [] })
 }
 
-/** Asks the others for their votes, or whether they would give them. */
+/** Requests votes or pre-votes from the other voters. */
 export function canvass(state: MemberState, context: Context): void {
   const { group, id } = state
   group.votes.clear()
@@ -78,7 +81,10 @@ export function canvass(state: MemberState, context: Context): void {
       )
 }
 
-/** Stands for election in a new term, with its own vote; nobody hears of that before the disk has it. */
+/**
+ * Becomes a candidate in a new term and votes for itself. Vote requests are sent only after the term and vote are
+ * synced.
+ */
 function stand(state: MemberState, context: Context): void {
   const { group } = state
   group.polls = false
@@ -90,7 +96,7 @@ function stand(state: MemberState, context: Context): void {
   owe(state, context, undefined, { ballot: true, index: 0 })
 }
 
-/** Leads in its term. The empty entry settles all before it, once a majority has it on its disks. */
+/** Becomes the leader and appends an empty entry. Committing that entry commits all earlier ones. */
 function takeOver(state: MemberState, context: Context): void {
   state.group.role = "leader"
   logRaft(state, `${state.id} became leader at term ${state.term}`)
@@ -115,7 +121,7 @@ export function onVoteRequest(
       { to: from, reply: { term: granted && poll ? term : state.term, granted } },
       { ballot, index: 0 },
     )
-  // Whoever hears its leader lets nobody depose it.
+  // Reject a stale term. A member that still has an active leader also rejects newer terms.
   if (term < state.term || (term > state.term && isLed)) return reply(false, false)
   if (poll) return reply(term > state.term && isAsNew(last, lastMark(state)), false)
   const isNew = term > state.term && follow(state, context, term, "")
@@ -127,7 +133,7 @@ export function onVoteRequest(
   reply(granted, granted || isNew)
 }
 
-/** Whether a log holds all that another one has of what may be settled. */
+/** Raft's "at least as up-to-date" check: whether `log` has every entry of `other` that may be committed. */
 const isAsNew = (log: Mark, other: Mark): boolean =>
   log.term > other.term || (log.term === other.term && log.index >= other.index)
 

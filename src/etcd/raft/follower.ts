@@ -6,17 +6,17 @@ import { answer, type MemberState } from "../member.ts"
 import { logRaft } from "../logging.ts"
 import { electionTimeout, type Owed } from "./raft.ts"
 
-/** The timers of a member that waits for a leader's word, and of a leader that gives it. */
+/** The names of a follower's election timer and a leader's heartbeat timer. */
 export const electionTimer = "election"
 export const beatTimer = "beat"
-/** Of a leader that looks for leases which have expired. */
+/** The leader's timer for checking lease expiry. */
 export const expiryTimer = "leases"
 
 /** etcd's `--heartbeat-interval`. */
 export const tick = millis(100)
 export const electionTicks = 10
 
-/** Waits for a leader's word, from now on and for a time of its own: so two members seldom stand at once. */
+/** Restarts the election timer with a random timeout, so that two members rarely campaign at once. */
 export function wait(state: MemberState, context: Context): void {
   const { group } = state
   group.heardAt = context.now
@@ -25,8 +25,8 @@ export function wait(state: MemberState, context: Context): void {
 }
 
 /**
- * Follows whoever leads in `term`, or waits for somebody who will (""). Whether the term is a new one, which has to be on the disk before anything
- * is said in it.
+ * Becomes a follower in `term`. `leader` is "" if it is not known yet. Returns whether the term is new, in which case
+ * it must be synced before any message is sent.
  */
 export function follow(state: MemberState, context: Context, term: number, leader: string): boolean {
   const { group } = state
@@ -48,7 +48,7 @@ export function follow(state: MemberState, context: Context, term: number, leade
   return isNew
 }
 
-/** What only a leader keeps is forgotten, and whoever waited for its word as leader learns that. */
+/** Discards the leader-only state, and fails the pending reads with "leader changed". */
 function stepBack(state: MemberState, context: Context): void {
   const { group } = state
   group.progress.clear()
@@ -60,7 +60,7 @@ function stepBack(state: MemberState, context: Context): void {
     context.onBehalf(cause, () => answer(state, context, client, { error: "etcdserver: leader changed" }))
 }
 
-/** Says something to another member, or does what follows, when the disk has what it speaks of. */
+/** Holds a reply, or a round of vote requests, until the WAL has synced the state that it depends on. */
 export function owe(
   state: MemberState,
   context: Context,
@@ -72,7 +72,7 @@ export function owe(
   group.owed.set(group.nextOwed++, Object.freeze({ sync, index: needs.index, answer: what }))
 }
 
-/** What is owed and can be said now. */
+/** Removes and returns the held messages whose state is now synced. */
 export function due(state: MemberState): readonly Owed[] {
   const { owed } = state.group
   if (owed.size === 0) return []

@@ -3,16 +3,16 @@ import type { Member, Membership } from "../membership.ts"
 import type { LeaseKeepAliveRequest, Proposal } from "../protocol.ts"
 import type { StoreImage } from "../store-image.ts"
 
-/** Where a member hears the others. */
+/** The port for traffic between members. */
 export const peerPort = 2380
 
-/** A place in the log: what was written there, two logs that have the same mark share all before it. */
+/** A log entry's index and term. Two logs that agree on it are identical up to that entry. */
 export interface Mark {
   readonly index: number
   readonly term: number
 }
 
-/** What members of a group ask each other: Raft's messages, and what a member that does not lead needs of the one that does. */
+/** Requests between members: Raft's messages, and the requests that followers send to the leader. */
 export type PeerRequest = VoteRequest | AppendRequest | RestoreRequest | IndexRequest | ForwardRequest | MembersRequest
 
 /** The IDs that every peer message carries. */
@@ -22,12 +22,12 @@ export interface Envelope {
   readonly to: string
 }
 
-/** The answer to a message from a removed member, for another member or cluster, or before Raft has started. */
+/** The response to a message from a removed member, for another member or cluster, or before Raft has started. */
 export interface Rejection {
   readonly rejected: "removed" | "cluster" | "member" | "starting"
 }
 
-/** Asked by a member that starts without data. */
+/** Sent by a member that starts without data. */
 export interface MembersRequest {
   readonly type: "peer/members"
 }
@@ -37,7 +37,10 @@ export interface MembersReply {
   readonly members: readonly Member[]
 }
 
-/** `poll`: only whether there would be a vote ("pre-vote"), so that who was cut off does not end a reign by coming back. */
+/**
+ * `poll` marks a pre-vote, which only asks whether the vote would be granted. This keeps a partitioned member from
+ * deposing the leader when it reconnects.
+ */
 export interface VoteRequest {
   readonly type: "peer/vote"
   readonly poll: boolean
@@ -51,7 +54,9 @@ export interface VoteReply {
   readonly granted: boolean
 }
 
-/** Entries behind `previous`, or none: then it says only that its sender leads, and how far the log is settled. */
+/**
+ * AppendEntries: the entries after `previous`. Without entries it is a heartbeat, which still carries the commit index.
+ */
 export interface AppendRequest {
   readonly type: "peer/append"
   readonly term: number
@@ -61,19 +66,22 @@ export interface AppendRequest {
   readonly commit: number
   /** How much of the log the receiver has acknowledged before. */
   readonly acknowledged: number
-  /** Counts the leader's questions whether it still leads. */
+  /** The leader's latest ReadIndex round, which confirms that it is still the leader. */
   readonly round: number
 }
 
 export interface AppendReply {
   readonly term: number
-  /** Whether the two logs are the same up to `match`; else that is where to try again. */
+  /** Whether the logs agree up to `match`. If not, the leader retries after `match`. */
   readonly matches: boolean
   readonly match: number
   readonly round: number
 }
 
-/** The whole store, for who is so far behind that the log no longer reaches back to it. Answered with an {@link AppendReply}. */
+/**
+ * InstallSnapshot: the whole store, for a follower that needs entries which the leader has trimmed. The response is an
+ * {@link AppendReply}.
+ */
 export interface RestoreRequest {
   readonly type: "peer/restore"
   readonly term: number
@@ -84,12 +92,12 @@ export interface RestoreRequest {
   readonly round: number
 }
 
-/** How far the log was settled when this was asked ("ReadIndex"): who has applied that much may answer a linearizable read. */
+/** ReadIndex: requests the leader's commit index. A follower that has applied it can serve a linearizable read. */
 export interface IndexRequest {
   readonly type: "peer/index"
 }
 
-/** What only the leader does, from a client of another member. */
+/** A client request that a follower forwards to the leader. */
 export interface ForwardRequest {
   readonly type: "peer/forward"
   readonly request: Proposal | LeaseKeepAliveRequest

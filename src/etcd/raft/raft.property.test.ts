@@ -48,12 +48,12 @@ interface Asked {
   readonly value: number
 }
 
-test("whatever fails, a group has one leader a term, loses no answered write, and shows each reader all that was answered before", () => {
+test("under any faults, there is one leader per term, no acknowledged write is lost and no read is stale", () => {
   fc.assert(
     fc.property(stories, ({ seed, fsync, members, steps }) => {
       const leaders = new Map<number, string>()
       let settled: Mark = { index: 0, term: 0 }
-      /** Whether a majority would still know something after a loss of power. */
+      /** Whether the predicate holds for the durable files of a majority, as after a power loss. */
       const isKept = (knows: (files: Recovered) => boolean): boolean =>
         world.disks
           .map((disk) => recover(disk, defaultDataDirectory))
@@ -110,7 +110,7 @@ test("whatever fails, a group has one leader a term, loses no answered write, an
 
       const answers = new Map(world.got.filter(({ what }) => what === "answer").map((got) => [got.n, got]))
       const answered = writes.filter(({ n }) => "succeeded" in ((answers.get(n)?.value as object | undefined) ?? {}))
-      // All members hold the same, and all that was answered.
+      // All members have the same data, including every acknowledged write.
       const held = world.states.map(({ store, applied }) => ({
         revision: store.revision,
         applied,
@@ -120,7 +120,7 @@ test("whatever fails, a group has one leader a term, loses no answered write, an
       for (const each of held) expect(each).toEqual(held[0])
       const keys = new Set(held[0]?.live.map(([key]) => key))
       for (const { value } of answered) expect(keys).toContain(`/${value}`)
-      // A read sees every write that was answered before it was asked, whichever members were asked.
+      // A read on any member sees every write acknowledged before it was sent.
       for (const { n, at: asked } of reads) {
         const read = answers.get(n)?.value as EtcdResponses["range"] | EtcdFailure | undefined
         if (!read || "error" in read) continue
@@ -128,7 +128,8 @@ test("whatever fails, a group has one leader a term, loses no answered write, an
         for (const write of answered)
           if ((answers.get(write.n)?.at ?? Infinity) < asked) expect(seen).toContain(write.value)
       }
-      // Whole again, it works, once a client has learned that a machine it spoke to was restarted.
+      // After recovery, writes succeed. The first may fail, because the client has yet to detect that its server
+      // restarted.
       world.ask(put("/first", 1))
       world.run(5)
       const last = world.ask(put("/last", 1))

@@ -9,7 +9,7 @@ import type { AppendRequest, RestoreRequest } from "./messages.ts"
 const leaderOf = (world: EtcdWorld): number =>
   world.states.findIndex(({ group, name, leader }) => group.role === "leader" && leader === name) + 1
 
-/** Asks through one member, waits, and gives what came. */
+/** Sends a request to one member, waits, and returns the response. */
 function through(world: EtcdWorld, member: number, request: Parameters<EtcdWorld["ask"]>[0], span = 1): unknown {
   const n = world.ask(request, undefined, member)
   world.run(span)
@@ -19,8 +19,8 @@ function through(world: EtcdWorld, member: number, request: Parameters<EtcdWorld
 const valueAt = (world: EtcdWorld, member: number, span = 1): unknown =>
   (through(world, member, { type: "range", key: "/a" }, span) as EtcdResponses["range"] | undefined)?.kvs?.[0]?.value
 
-describe("a group of three", () => {
-  it("has one leader, and whatever is written through one member is read through each", () => {
+describe("a three-member cluster", () => {
+  it("has one leader, and every member reads a write made through any other", () => {
     const world = new EtcdWorld({ members: 3 })
     world.run(2)
     expect(world.states.filter(({ group }) => group.role === "leader")).toHaveLength(1)
@@ -30,7 +30,7 @@ describe("a group of three", () => {
     }
   })
 
-  it("elects another leader when the first is gone, and loses nothing", () => {
+  it("elects a new leader when the first crashes, without losing data", () => {
     const world = new EtcdWorld({ members: 3 })
     world.run(2)
     const first = leaderOf(world)
@@ -46,7 +46,7 @@ describe("a group of three", () => {
     expect(new Set(world.states.map(({ term }) => term)).size).toBe(1)
   })
 
-  it("does nothing without a majority, and goes on with one", () => {
+  it("fails requests in the minority partition and serves them in the majority", () => {
     const world = new EtcdWorld({ members: 3 })
     world.run(2)
     through(world, 1, put("/a", 1))
@@ -60,7 +60,7 @@ describe("a group of three", () => {
     expect([1, 2, 3].map((member) => valueAt(world, member))).toEqual([3, 3, 3])
   })
 
-  it("elects nobody who lacks what is settled, however much else that one has written while it was cut off", () => {
+  it("does not elect a member that lacks committed entries, even if its log is longer", () => {
     const world = new EtcdWorld({ members: 3 })
     world.run(2)
     const first = leaderOf(world)
@@ -75,7 +75,7 @@ describe("a group of three", () => {
     expect([1, 2, 3].filter((member) => member !== second).map((member) => valueAt(world, member))).toEqual([1, 1])
   })
 
-  it("answers no read while it is not sure that it still leads", () => {
+  it("serves no read until the leader has confirmed its leadership", () => {
     const world = new EtcdWorld({ members: 3 })
     world.run(2)
     const first = leaderOf(world)
@@ -85,7 +85,7 @@ describe("a group of three", () => {
   })
 })
 
-it("a member keeps what its log has beyond the store that a leader sends it, for others may count on that", () => {
+it("a follower keeps its entries after a matching snapshot, because they may count towards a quorum", () => {
   const world = new EtcdWorld({ members: 3, booted: false })
   for (const other of [2, 3]) world.fault("host/crash", undefined, other)
   world.run(0.1)
@@ -104,14 +104,14 @@ it("a member keeps what its log has beyond the store that a leader sends it, for
   expect(world.states[0]).toMatchObject({ applied: 3, last: 5 })
 })
 
-it("a leader settles what others wrote before only with an entry of its own: until then somebody might be elected who lacks it", () => {
+it("a leader commits entries of earlier terms only together with one of its own term", () => {
   const settled = new Set<number>()
   const noteLeaders = (): void =>
     world.states.filter(({ group }) => group.role === "leader").forEach(({ group }) => settled.add(group.commit))
   const world: EtcdWorld = new EtcdWorld({ members: 3, booted: false, observer: { handled: noteLeaders } })
   for (const other of [2, 3]) world.fault("host/crash", undefined, other)
   world.run(0.1)
-  // More than one message carries, so that the old ones are with a majority before the new one is.
+  // More than fit in one message, so the old entries reach a majority before the new one does.
   const entries = Array.from({ length: 600 }, (_, i) => ({ index: i + 1, term: 9, proposal: null }))
   const append: AppendRequest = {
     type: "peer/append",

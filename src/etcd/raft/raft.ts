@@ -7,19 +7,19 @@ import type { MemberListRequest, ReadRequest } from "../protocol.ts"
 import type { TransactionRequest } from "../transaction.ts"
 import type { AppendReply, VoteReply } from "./messages.ts"
 
-/** etcd's `--election-timeout`. Each wait is drawn up to twice as long. */
+/** etcd's `--election-timeout`. The actual timeout is random, up to twice as long. */
 export const electionTimeout = seconds(1)
 
-/** What the leader knows of another member. */
+/** The leader's replication state for one follower. */
 export interface Progress {
-  /** Both logs are the same up to here, on that member's disk. */
+  /** The last index known to be replicated to that member's disk. */
   readonly match: number
-  /** The entry that it is sent next. */
+  /** The next index to send. */
   readonly next: number
-  /** Whether entries are on their way to it. */
+  /** Whether entries are in flight. */
   readonly sending: boolean
   readonly heardAt: Micros
-  /** The last question whether the leader still leads to which it said yes. */
+  /** The last ReadIndex round that it acknowledged. */
   readonly round: number
   readonly learner: boolean
 }
@@ -27,32 +27,31 @@ export interface Progress {
 export const newProgress = (next: number, now: Micros, learner: boolean): Progress =>
   Object.freeze({ match: 0, next, sending: false, heardAt: now, round: 0, learner })
 
-/** What only looks at the store. */
+/** A read-only request. */
 export type Look = ReadRequest | MemberListRequest | ({ readonly type: "txn" } & TransactionRequest)
 
-/** A linearizable read that waits: until the leader was confirmed in its `round`, and the store holds entry `index`. */
+/** A linearizable read. It waits until a quorum has confirmed the leader in `round`, and entry `index` is applied. */
 export interface WaitingRead {
   readonly round: number
   readonly index: number
   readonly client: Handle
-  /** Undefined for a member that asks how far the log is settled, and reads itself. */
+  /** Undefined for a follower's ReadIndex request; the follower performs the read itself. */
   readonly request: Look | undefined
   readonly cause: EventId
 }
 
-/** What is said only when the disk has what it speaks of. */
+/** A Raft message held back until the WAL is synced. */
 export interface Owed {
-  /** The sync that covers the member's term and vote, and the entry that the log must hold. */
+  /** The fsync that covers the member's term and vote, and the log index that must be synced. */
   readonly sync: number
   readonly index: number
-  /** An answer to another member; without it the others are asked for their votes. */
+  /** A response to a peer. If undefined, vote requests are sent instead. */
   readonly answer: { readonly to: Handle; readonly reply: AppendReply | VoteReply } | undefined
 }
 
 /**
- * A member among others: Raft, as etcd runs it, with polls before elections ("pre-vote") and a leader that steps back when it no longer hears a
- * majority. A member without others is a majority by itself, and all of this is settled at once.
- *
+ * A member's Raft state. As in etcd, elections start with a pre-vote, and a leader steps down when it loses contact
+ * with a quorum. A single member is a quorum by itself, and decides everything immediately.
  * https://raft.github.io/raft.pdf
  */
 export interface Group {
@@ -65,22 +64,22 @@ export interface Group {
   votesItself: boolean
   alone: boolean
   role: "follower" | "candidate" | "leader"
-  /** For whom it votes in this term; empty while for nobody. */
+  /** The member that it voted for in this term, or empty. */
   vote: string
-  /** Entries up to here are settled: a majority has them, and no leader will ever have others. */
+  /** The commit index. A majority has the entries up to here, and no future leader can replace them. */
   commit: number
-  /** When it last heard of a leader, and how long it waits for the next word. */
+  /** When the election timer was last reset, and its current timeout. */
   heardAt: Micros
   patience: Micros
-  /** When it last knew a leader. */
+  /** When it last had a leader. */
   ledAt: Micros
-  /** Whether it has said that nobody leads any more. */
+  /** Whether the loss of the leader has been recorded. */
   leaderless: boolean
-  /** A candidate that polls stands for election only when a majority would vote for it. */
+  /** Whether a candidate is in the pre-vote phase. It starts a real election only if a majority would vote for it. */
   polls: boolean
   readonly votes: Table<string, true>
   readonly progress: Table<string, Progress>
-  /** The leader's questions whether it still leads: how many, and up to which a majority said yes. */
+  /** The latest ReadIndex round that the leader started, and the latest that a quorum confirmed. */
   round: number
   confirmed: number
   nextRead: number
@@ -135,7 +134,7 @@ export const isAlone = ({ alone }: Group): boolean => alone
 
 export const majorityOf = ({ size }: Group): number => quorumOf(size)
 
-/** Whether so many members, this one among them, decide. */
+/** Whether this many members, including this one, form a quorum. */
 export const isMajority = (group: Group, members: number): boolean => members >= majorityOf(group)
 
 /** The greatest value that a quorum has reached, given the leader's own. Learners do not count. */

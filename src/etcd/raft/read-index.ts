@@ -7,8 +7,9 @@ import { askPeer } from "./transport.ts"
 import { tellAll } from "./replication.ts"
 
 /**
- * Keeps a read until it sees every write that was answered before it was asked ("ReadIndex"): the leader makes sure that it still leads; another
- * member asks it how far the log is settled. `request` is undefined for that question itself.
+ * Queues a linearizable read until it can see every earlier acknowledged write (ReadIndex). The leader confirms its
+ * leadership; a follower requests the leader's commit index. `request` is undefined when the leader serves such a
+ * request.
  */
 export function readLater(state: MemberState, context: Context, client: Handle, request: Look | undefined): void {
   const { group } = state
@@ -28,13 +29,13 @@ export function readLater(state: MemberState, context: Context, client: Handle, 
   else if (group.round === group.confirmed) ask(state, context)
 }
 
-/** Asks the others whether this member still leads: for all reads that wait. */
+/** Starts a heartbeat round that confirms leadership for all waiting reads. */
 function ask(state: MemberState, context: Context): void {
   state.group.round++
   tellAll(state, context)
 }
 
-/** The leader has told how far the log is settled; undefined where it did not. */
+/** Handles the leader's ReadIndex response. `index` is undefined if the request failed. */
 export function onIndex(state: MemberState, context: Context, number: number, index: number | undefined): void {
   const { reads } = state.group
   const read = reads.get(number)
@@ -44,7 +45,7 @@ export function onIndex(state: MemberState, context: Context, number: number, in
   answer(state, context, read.client, { error: "etcdserver: leader changed" })
 }
 
-/** The reads that may be answered now. */
+/** Removes and returns the reads that can be served now. */
 export function readable(state: MemberState, context: Context): readonly WaitingRead[] {
   const { group } = state
   if (group.reads.size === 0) return []

@@ -11,10 +11,10 @@ import { restore } from "./snapshot.ts"
 import { askPeer, type PeerTag } from "./transport.ts"
 import type { AppendReply, AppendRequest, Mark, RestoreRequest } from "./messages.ts"
 
-/** The most entries of one message. */
+/** The maximum number of entries per message. */
 const entriesMax = 500
 
-/** Begins to lead: the others are told at once, and again with each tick. */
+/** Initializes each follower's progress and starts sending heartbeats. */
 export function lead(state: MemberState, context: Context): void {
   const { group } = state
   for (const { id, learner } of group.membership.members)
@@ -24,7 +24,10 @@ export function lead(state: MemberState, context: Context): void {
   if (group.progress.size > 0) beat(state, context)
 }
 
-/** Says to all that it leads. One that has not heard a majority for an election timeout does not any more: somebody else may. */
+/**
+ * Sends heartbeats. A leader that has had no contact with a quorum for an election timeout steps down, because another
+ * may have been elected.
+ */
 export function beat(state: MemberState, context: Context): void {
   const { group } = state
   if (group.role !== "leader") return
@@ -43,7 +46,7 @@ export function tellAll(state: MemberState, context: Context): void {
   for (const peer of state.group.progress.keys()) tell(state, context, peer)
 }
 
-/** Sends a member what it lacks. While entries are on their way to it, it is only told who leads. */
+/** Sends a follower the entries that it lacks, or only a heartbeat if entries are already in flight. */
 function tell(state: MemberState, context: Context, peer: string): void {
   const { group, term, id } = state
   const progress = group.progress.get(peer)
@@ -68,7 +71,7 @@ function markAt(state: MemberState, index: number): Mark | undefined {
   return term === undefined ? undefined : { index, term }
 }
 
-/** The log does not reach back to what the member lacks: it gets the whole store. */
+/** Sends a snapshot, because the log no longer has the entries that the follower needs. */
 function askToRestore(state: MemberState, context: Context, peer: string, progress: Progress): void {
   const { group, term, id, store } = state
   group.progress.set(peer, Object.freeze({ ...progress, sending: true }))
@@ -88,7 +91,7 @@ function askToRestore(state: MemberState, context: Context, peer: string, progre
   )
 }
 
-/** A leader's word. What it carries is answered when it is on the disk. */
+/** Handles AppendEntries. The reply is sent once the entries are synced. */
 export function onAppend(state: MemberState, context: Context, from: Handle, request: AppendRequest): void {
   const { group } = state
   const { previous, entries, round, term } = request
@@ -98,7 +101,7 @@ export function onAppend(state: MemberState, context: Context, from: Handle, req
   // The founding configuration is in no entry, so a member that has just joined needs a snapshot.
   if (group.membership.members.length === 0)
     return reply(state, context, from, { matches: false, match: -1, round }, ballot)
-  // What is settled is the same everywhere.
+  // Committed entries are identical on all members, so they need no check.
   if (previous.index > group.commit && termAt(state, previous.index) !== previous.term)
     return reply(state, context, from, { matches: false, match: group.commit, round }, ballot)
   for (const entry of entries) {
@@ -119,7 +122,10 @@ function panicOverLostLog(state: MemberState, acknowledged: number): void {
   state.exitCode = 2
 }
 
-/** The leader's whole store takes the place of this one; but a log that agrees with it stays, for others may count on what follows there. */
+/**
+ * Replaces the store with the leader's snapshot. A log that matches the snapshot is kept instead, because its later
+ * entries may count towards a quorum.
+ */
 export function onRestore(state: MemberState, context: Context, from: Handle, request: RestoreRequest): void {
   const { term, leader, last, round } = request
   if (term < state.term) return reply(state, context, from, { matches: false, match: 0, round: 0 })
@@ -156,7 +162,7 @@ export function onAppendReply(
   const before = group.progress.get(peer)
   if (!before || term !== state.term) return
   const sending = before.sending && !carries
-  // Nothing was heard: the next tick tries again.
+  // No response. The next heartbeat retries.
   if (!answer) return group.progress.set(peer, Object.freeze({ ...before, sending }))
   const match = answer.matches ? Math.max(before.match, answer.match) : before.match
   const next = answer.matches ? Math.max(before.next, match + 1) : Math.min(before.next, answer.match + 1)
@@ -175,7 +181,7 @@ export function onAppendReply(
   if (!sending && next <= state.last) tell(state, context, peer)
 }
 
-/** Settles what a majority has. Entries of earlier terms are settled with the first of its own. */
+/** Commits the entries that a quorum has. Entries of earlier terms are committed only with one of the current term. */
 export function advance(state: MemberState, context: Context): void {
   const { group } = state
   if (group.role === "leader") {

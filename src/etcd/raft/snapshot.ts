@@ -8,7 +8,10 @@ import { collect, deliver, endWatches, type Outbox } from "../watches.ts"
 import { reconfigure } from "./configuration.ts"
 import type { RestoreRequest } from "./messages.ts"
 
-/** Replaces this member's store, configuration and log with the leader's snapshot. Watches end if what they lack is compacted. */
+/**
+ * Replaces this member's store, configuration and log with the leader's snapshot. Watches end if the changes that they
+ * missed are compacted.
+ */
 export function restore(state: MemberState, context: Context, { last, image, membership }: RestoreRequest): void {
   const { revision } = state.store
   takeBack(state, context, state.applied + 1)

@@ -7,7 +7,7 @@ import type { MemberState } from "../member.ts"
 import { parseUrl } from "../membership.ts"
 import type { Envelope, PeerRequest } from "./messages.ts"
 
-/** What was asked of whom: it comes back with the answer. */
+/** Identifies a peer request, and is returned with its response. */
 export type PeerTag = { readonly peer: string } & (
   | { readonly ask: "vote"; readonly poll: boolean; readonly term: number }
   | { readonly ask: "append"; readonly term: number; readonly carries: boolean }
@@ -16,15 +16,15 @@ export type PeerTag = { readonly peer: string } & (
   | { readonly ask: "members" }
 )
 
-/** So long a member waits for the word of another one, and for a connection to it. */
+/** The timeouts for a peer's response and for connecting to it. */
 const answerMax = seconds(1)
 const dialMax = seconds(5)
-/** What a client wants may take as long as etcd gives it. */
+/** A forwarded client request gets etcd's full request timeout. */
 const forwardMax = seconds(7)
 
 export const isPeerTag = (tag: unknown): tag is PeerTag => typeof tag === "object" && tag !== null && "peer" in tag
 
-/** Asks another member, over the one connection that there is to it. */
+/** Sends a request over the single connection to that peer. */
 export function askPeer(state: MemberState, context: Context, request: PeerRequest, tag: PeerTag): void {
   const {
     net,
@@ -39,7 +39,10 @@ export function askPeer(state: MemberState, context: Context, request: PeerReque
   call(context, net, link, deepFreeze(message), Object.freeze(tag), tag.ask === "forward" ? forwardMax : answerMax)
 }
 
-/** Nothing comes from there: a connection that has gone quiet is given up for a new one. Gives what else was asked on it, and is not answered any more. */
+/**
+ * Closes a peer's connection if it has been silent too long, so that the next request redials. Returns the tags of the
+ * requests abandoned with it.
+ */
 export function giveUp(state: MemberState, context: Context, peer: string): readonly PeerTag[] {
   const {
     net,
@@ -61,7 +64,7 @@ export function giveUp(state: MemberState, context: Context, peer: string): read
   return lost
 }
 
-/** A connection has broken. */
+/** Removes a broken connection. */
 export function forgetLink({ group: { links } }: MemberState, connection: string): void {
   for (const [peer, link] of links.clone().entries()) if (link === connection) links.delete(peer)
 }
