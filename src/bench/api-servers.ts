@@ -7,12 +7,15 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { ask, connections, type Target } from "./load.ts"
 
-/** An API server that runs as a process of its own. */
+/** An API server running in a child process. */
 export interface Running extends Target {
   stop(): void
 }
 
-/** `orrery serve` as a bare API server. It does not wait for its clock: what is measured is the machine. */
+/**
+ * Starts `orrery serve` as a bare API server. It runs at maximum speed, so that the benchmark measures the machine and
+ * not the simulated clock.
+ */
 export async function startOrrery(clients: number): Promise<Running> {
   const folder = mkdtempSync(join(tmpdir(), "bench-orrery-"))
   const kubeconfig = join(folder, "kubeconfig")
@@ -45,7 +48,10 @@ const reference =
   process.env["ORRERY_REFERENCE_BIN"] ??
   join(process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"), "orrery-reference/bin")
 
-/** A real etcd and kube-apiserver of the reference, where that is built. Its etcd waits for no disk, as the reference's does. */
+/**
+ * Starts the reference's real etcd and kube-apiserver; undefined if they are not built. etcd runs without fsync, as in
+ * the reference.
+ */
 export async function startReference(clients: number): Promise<Running | undefined> {
   if (!existsSync(join(reference, "kube-apiserver"))) return undefined
   const folder = mkdtempSync(join(tmpdir(), "bench-reference-"))

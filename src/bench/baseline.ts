@@ -11,6 +11,6 @@ export function baselineOf(checkout: string, { id }: Bench): number | undefined 
   return rows[0]?.value
 }
 
-/** The aim that a benchmark's speedup implies. Units such as "s/s" are rates, where more is better. */
+/** The target that a benchmark's speedup implies. Units such as "s/s" are rates, where more is better. */
 export const aimAgainst = (baseline: number, speedup: number, unit: string): NonNullable<Bench["aim"]> =>
   unit.includes("/") ? { atLeast: baseline * speedup } : { atMost: baseline / speedup }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { meets } from "./bench.ts"
 
-test("a figure meets an aim from the right side, and none where there is none", () => {
+test("compares a value with a minimum or maximum target, and returns null without one", () => {
   expect(meets({ atLeast: 10 }, 10)).toBe(true)
   expect(meets({ atLeast: 10 }, 9)).toBe(false)
   expect(meets({ atMost: 10 }, 10)).toBe(true)

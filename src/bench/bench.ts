@@ -1,27 +1,27 @@
-/** One measured figure, and what stands beside it (a cold run, counts by kind). */
+/** A measured value, with secondary figures such as a cold run or counts by kind. */
 export interface Measurement {
   readonly value: number
   readonly beside?: Readonly<Record<string, number>>
-  /** What it should reach, where that is known only when it is measured. */
+  /** The target, if it is known only after measuring. */
   readonly aim?: Bench["aim"]
 }
 
-/** A figure that the project watches: one file each, one line each in main.ts. */
+/** A benchmark. Each has its own file and is listed in main.ts. */
 export interface Bench {
-  /** Stable, for whoever compares runs. */
+  /** Stable, so that runs can be compared. */
   readonly id: string
   readonly title: string
   readonly unit: string
-  /** What the figure should reach; without it the figure is only shown. */
+  /** The target for the value. Without one, the value is only reported. */
   readonly aim?: { readonly atLeast: number } | { readonly atMost: number }
-  /** With `--baseline`, the aim is to be this many times faster than the same benchmark in that checkout. */
+  /** With `--baseline`, the target is to be this many times faster than the same benchmark in that checkout. */
   readonly speedup?: number
-  /** It takes minutes, and is measured only when it is named: a smaller one beside it has the same meaning. */
+  /** It takes minutes, so it runs only when named. A smaller benchmark measures the same thing. */
   readonly long?: true
   run(): Measurement | Promise<Measurement>
 }
 
-/** Whether `value` reaches the aim; null where there is none. */
+/** Whether `value` meets the target; null if there is none. */
 export function meets(aim: Bench["aim"], value: number): boolean | null {
   if (!aim) return null
   return "atLeast" in aim ? value >= aim.atLeast : value <= aim.atMost

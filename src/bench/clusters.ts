@@ -12,7 +12,7 @@ import { World } from "../sim/world.ts"
 const setupOf = (topology: Partial<Topology> = {}): Setup =>
   openCluster({ ...defaultTopology, ...topology }, { epochMicros: 1_767_268_800_000_000, shards: 1 }).setup
 
-/** Whether there is a Node for each kubelet of the world, and every one is Ready. */
+/** Whether every kubelet in the world has a Ready Node. */
 function allReady(world: World): boolean {
   const [kernel] = world.kernels
   const kubelets = kernel?.hosts.filter(({ spec }) => spec.units.some(({ name }) => name === "kubelet")).length
@@ -33,20 +33,20 @@ export function bootedWorld(nodes: number, observer?: Observer): World {
   return world
 }
 
-/** What an event is, for counting. */
+/** An event's category, for counting. */
 export function kindOf({ body, timer }: Event): string {
   if (isPacket(body)) return body.frame.type
   return timer === "" ? body.type : `timer ${body.type}`
 }
 
-/** Wall milliseconds that `action` takes. */
+/** The wall-clock milliseconds that `action` takes. */
 export function timed(action: () => void): number {
   const start = performance.now()
   action()
   return performance.now() - start
 }
 
-/** Processor milliseconds that `action` takes. */
+/** The CPU milliseconds that `action` takes. */
 export async function cpuOf(action: () => Promise<unknown>): Promise<number> {
   const start = process.cpuUsage()
   await action()
@@ -60,7 +60,7 @@ export const median = (values: readonly number[]): number =>
 setFlagsFromString("--expose-gc")
 const collect = runInNewContext("gc") as () => void
 
-/** Bytes of the heap that are really in use. */
+/** The heap size in bytes after garbage collection. */
 export function bytesInUse(): number {
   collect()
   collect()

@@ -1,18 +1,20 @@
 import { Agent, request } from "node:https"
 import type { JsonObject } from "../base/json.ts"
 
-/** An API server under load, as its clients reach it. */
+/** The connection details of an API server under load. */
 export interface Target {
   readonly port: number
   readonly token: string
   readonly agent: Agent
 }
 
-/** Connections that are kept open. Certificates are looked at by nobody: both servers are this bench's own. */
+/**
+ * A pool of keep-alive connections. Certificates are not verified, because the benchmark started both servers itself.
+ */
 export const connections = (count: number): Agent =>
   new Agent({ keepAlive: true, maxSockets: count, rejectUnauthorized: false })
 
-/** Sends one request and reads its answer; gives the number of bytes. Rejects where the status is no success. */
+/** Sends one request and returns the size of the response in bytes. Rejects unless the status is a success. */
 export function ask({ port, token, agent }: Target, method: string, path: string, body?: JsonObject): Promise<number> {
   const bytes = body === undefined ? undefined : Buffer.from(JSON.stringify(body))
   const headers = {
@@ -36,7 +38,7 @@ export function ask({ port, token, agent }: Target, method: string, path: string
   })
 }
 
-/** Has `clients` do the same work over and over, each one thing after the other; gives how often a second it was done. */
+/** Runs `work` in a loop from `clients` concurrent clients. Returns the completions per second. */
 export async function rateOf(clients: number, seconds: number, work: () => Promise<unknown>): Promise<number> {
   const start = performance.now()
   const end = start + seconds * 1_000
@@ -51,7 +53,7 @@ export async function rateOf(clients: number, seconds: number, work: () => Promi
   return (done * 1_000) / (performance.now() - start)
 }
 
-/** A Pod that is like those of a Deployment. */
+/** A Pod like those of a typical Deployment. */
 export function podNamed(name: string): JsonObject {
   const resources = { requests: { cpu: "10m", memory: "16Mi" }, limits: { cpu: "100m", memory: "64Mi" } }
   const readinessProbe = { httpGet: { path: "/", port: 80 }, periodSeconds: 10 }

@@ -1,6 +1,6 @@
 // `npm run bench` prints a table; with `-- --json`, one array of { id, value, unit, aim, met, beside? }.
-// Words that are no flags name the benches to run: `npm run bench -- idle-cluster`.
-// `--baseline=DIR` also runs those that have a `speedup` in another checkout, which gives them their aim.
+// Positional arguments name the benchmarks to run: `npm run bench -- idle-cluster`.
+// `--baseline=DIR` also runs those that have a `speedup` in another checkout, which sets their target.
 import { aimAgainst, baselineOf } from "./baseline.ts"
 import { meets, type Bench, type Measurement } from "./bench.ts"
 import { grading } from "./benches/grading.ts"

@@ -22,7 +22,7 @@ interface PeerCluster {
 
 type OpenPeer = (nodes: number) => PeerCluster
 
-/** It is written for bundlers and brings no nginx: this is both, as a module of its own. */
+/** webernetes needs a bundler and has no nginx image. This entry module is bundled, and adds one. */
 const entry = `import { BaseImage, Cluster } from "@ngrok/webernetes"
 class Nginx extends BaseImage {
   static imageName = "nginx"
@@ -42,8 +42,9 @@ export default function open(nodes) {
 `
 
 /**
- * The same work through @ngrok/webernetes, whose clock is the wall's: CPU and wall seconds from apply until `replicas` Pods are ready.
- * Undefined where they are not within `wallSecondsMax`. Without probes, as those of version 0.3.5 never succeed in Node.
+ * Runs the same workload in @ngrok/webernetes, which uses the wall clock. Returns the CPU and wall seconds from apply
+ * until `replicas` Pods are ready, or undefined if that exceeds `wallSecondsMax`. It uses no probes, because those of
+ * version 0.3.5 never succeed in Node.
  */
 export async function peerUntilReady(
   nodes: number,

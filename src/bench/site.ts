@@ -18,7 +18,7 @@ const client: HostSpec = {
   bootMicros: seconds(1),
 }
 
-/** A cluster with a Deployment `web` of nginx, and a meter of the CPU time that its simulation takes. */
+/** A cluster with an nginx Deployment `web`. It measures the CPU time of its simulation. */
 export class Site {
   readonly world: World
   readonly #client: HostId
@@ -47,14 +47,14 @@ export class Site {
     this.#ask("POST", deployments, web(replicas, image, probed))
   }
 
-  /** Gives the Deployment another image. */
+  /** Changes the Deployment's image. */
   setImage(image: string): void {
     this.#ask("PATCH", `${deployments}/web`, {
       spec: { template: { spec: { containers: [{ name: "nginx", image }] } } },
     })
   }
 
-  /** CPU seconds of this process while `count` Pods of that image become ready; looked at each simulated second. */
+  /** The CPU seconds until `count` Pods with that image are ready, checked every simulated second. */
   untilReady(count: number, image: string, simulatedSecondsMax = 900): number {
     const before = this.#cpuMicros
     const end = this.world.now + seconds(simulatedSecondsMax)
@@ -68,7 +68,7 @@ export class Site {
     return (this.#cpuMicros - before) / 1e6
   }
 
-  /** Runs so many simulated seconds; gives the CPU seconds that they took. */
+  /** Runs the simulation and returns the CPU seconds that it took. */
   run(simulatedSeconds: number): number {
     const before = process.cpuUsage()
     this.world.run((this.world.now + seconds(simulatedSeconds)) as Micros)
@@ -77,7 +77,7 @@ export class Site {
     return (user + system) / 1e6
   }
 
-  /** CPU seconds of this process while a line runs on the laptop; what it printed. */
+  /** Runs a command on the laptop. Returns the CPU seconds that it took, and its output. */
   line(line: string): { readonly cpu: number; readonly text: string } {
     const run = String(++this.#asked)
     const body: TerminalInput = { type: "terminal/line", run, line }

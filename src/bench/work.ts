@@ -2,7 +2,7 @@ import type { HttpRequest } from "../net/http.ts"
 import { isPacket } from "../net/sockets.ts"
 import type { World } from "../sim/world.ts"
 
-/** What a simulation did, independent of the machine's speed. */
+/** The work that a simulation did, independent of the machine's speed. */
 export interface Work {
   events: number
   /** API requests other than reads. */

@@ -17,7 +17,7 @@ const examples = examplesIn(guide)
 const folder = mkdtempSync(join(tmpdir(), "orrery-"))
 for (const { name, text } of examples) if (name !== "") writeFileSync(join(folder, name), text)
 
-/** The lines of the guide for orrery, as words; in that folder, and with fewer seeds. */
+/** The guide's `orrery` commands as argument lists, rewritten to use the temporary folder and fewer seeds. */
 const lines = examples
   .flatMap(({ language, text }) =>
     language === "console" ? [...text.matchAll(/^(?:npx orrery|npm run orrery --) ([^#\n]+)/gm)] : [],
@@ -34,7 +34,7 @@ const lines = examples
 beforeEach(() => void vi.spyOn(console, "log").mockReturnValue())
 afterEach(() => void vi.restoreAllMocks())
 
-it("the scenario of the guide fails who does nothing, and is solved by its solution; a new lesson is one that works", async () => {
+it("the guide's scenario fails without action and passes with its solution, and a new lesson passes its check", async () => {
   const codes: (readonly [string, number])[] = []
   for (const [command = "", ...words] of lines)
     codes.push([
@@ -51,7 +51,7 @@ it("the scenario of the guide fails who does nothing, and is solved by its solut
   ])
 }, 300_000)
 
-it("the lesson of the guide has every directive that there is, and passes who solves it alone", () => {
+it("the guide's lesson uses every directive, and passes only when it is solved", () => {
   const textOf = (language: string, name = ""): string =>
     examples.find((each) => each.language === language && each.name === name)?.text ?? ""
   const lesson = readLesson({ "lesson.md": textOf("markdown"), "start/web.yaml": textOf("yaml", "web.yaml") })
@@ -70,7 +70,7 @@ it("the lesson of the guide has every directive that there is, and passes who so
   ]).toEqual([["", ""]])
 }, 300_000)
 
-it("the guide names every fault, and all that can be asked", () => {
+it("the guide documents every fault, variable, function and field", () => {
   const reference = readFileSync(new URL("../../docs/scenarios.md", import.meta.url), "utf8")
   const { functions, variables } = vocabularyOf({}, [])
   const fields = Object.values(functions).flatMap(({ gives }) => {

@@ -14,10 +14,13 @@ const isReason = (line: string): boolean => line === "" || line.startsWith("#")
 const differing = new Set(list.filter((line) => !isReason(line)))
 const { files, calls } = readCalls(readFileSync(new URL("kubectl-calls.txt", import.meta.url), "utf8"))
 
-/** `ORRERY_SHOW=logs` shows what differs in the calls whose line matches. */
+/** `ORRERY_SHOW=logs` prints the differences for the calls that match. */
 const shown = process.env["ORRERY_SHOW"]
 
-/** A real kubectl of the version that is compared with: ORRERY_KUBECTL, or the first on the path that says so of itself. */
+/**
+ * Finds a real kubectl of the version to compare with: ORRERY_KUBECTL, or the first on the PATH that reports that
+ * version.
+ */
 function realKubectl(): string | undefined {
   const named = process.env["ORRERY_KUBECTL"]
   const candidates = named
@@ -35,7 +38,7 @@ function realKubectl(): string | undefined {
   })
 }
 
-/** Where one of the two works: a folder, a home, a namespace and a Node of its own. */
+/** The environment of one of the two kubectls: its own folder, home, namespace and Node. */
 class Side {
   readonly #names: Readonly<Record<string, string>>
   readonly #variables: Readonly<Record<string, string>>
@@ -50,7 +53,7 @@ class Side {
       mkdirSync(dirname(join(this.#folder, path)), { recursive: true })
       writeFileSync(join(this.#folder, path), this.#own(text))
     }
-    // It stands where no one looks for it by itself, and is the side's to change.
+    // Each side gets a copy that it may change, outside the default location.
     writeFileSync(join(home, "config"), kubeconfig)
     const editor = join(home, "editor")
     writeFileSync(editor, '#!/bin/sh\nsed -i s/blue/edited/ "$1"\n', { mode: 0o755 })
@@ -78,7 +81,7 @@ class Side {
     return this.#masked({ ...said, exit })
   }
 
-  /** Calls the real one. */
+  /** Calls the real kubectl. */
   async real(program: string, { words, stdin }: Pick<Call, "words" | "stdin">): Promise<Answer> {
     const child = spawn(
       program,
@@ -88,7 +91,7 @@ class Side {
     const said = { stdout: "", stderr: "" }
     for (const stream of ["stdout", "stderr"] as const)
       child[stream].setEncoding("utf8").on("data", (text: string) => void (said[stream] += text))
-    // Whoever ends without reading it closes the pipe.
+    // A process that exits without reading stdin closes the pipe.
     child.stdin.on("error", () => {}).end(stdin)
     const exit = await new Promise<number | null>((resolve) => child.on("close", resolve))
     return this.#masked({ ...said, exit })
@@ -105,16 +108,16 @@ class Side {
 
 const program = realKubectl()
 
-describe("the real kubectl 1.36 and orrery kubectl before one server", () => {
+describe("the real kubectl 1.36 and orrery kubectl against one server", () => {
   if (program === undefined) {
     console.warn("SKIPPED: there is no kubectl 1.36 on this machine, so none was compared with orrery kubectl")
-    test.skip("needs kubectl 1.36: name it in ORRERY_KUBECTL or have it on the path", () => {})
+    test.skip("needs kubectl 1.36: set ORRERY_KUBECTL or put it on the PATH", () => {})
     return
   }
   const root = mkdtempSync(join(tmpdir(), "kubectl-calls-"))
   const stop = new AbortController()
   let ended: Promise<void> | undefined
-  // A server of one's own may be asked instead, by the kubeconfig that ORRERY_CALLS_KUBECONFIG names.
+  // Set ORRERY_CALLS_KUBECONFIG to a kubeconfig to use your own server instead.
   let kubeconfig = process.env["ORRERY_CALLS_KUBECONFIG"]
 
   beforeAll(async () => {
@@ -133,7 +136,7 @@ describe("the real kubectl 1.36 and orrery kubectl before one server", () => {
     rmSync(root, { recursive: true })
   })
 
-  test("say the same, byte for byte, but for the calls on the list of those that differ, which only shrinks", async () => {
+  test("give byte-identical output, except for the listed differences, which may only shrink", async () => {
     const text = readFileSync(kubeconfig ?? "", "utf8")
     const [real, ours] = [new Side(root, "1", text), new Side(root, "2", text)]
     for (const side of [real, ours]) {

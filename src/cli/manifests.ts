@@ -3,7 +3,9 @@ import { placesIn } from "../api/yaml-places.ts"
 import { checkText } from "../bridge/worker/check-manifest.ts"
 import { copyingMistake } from "../scenarios/script/yaml-mistakes.ts"
 
-/** What a server would refuse of a manifest, a line each: `web.yaml:6:3: unknown field "spec.replicaas"`. */
+/**
+ * The errors for which a server would reject a manifest, one per line: `web.yaml:6:3: unknown field "spec.replicaas"`.
+ */
 export function manifestProblems(file: string, text: string): readonly string[] {
   const { syntax, documents } = checkText(text)
   const invalid = syntax && (copyingMistake(text) ?? syntax)

@@ -7,11 +7,11 @@ import type { Micros } from "../base/time.ts"
 import type { Outcomes, Recording, Saved } from "../sim/recording.ts"
 import { readFileAt } from "./kubectl/files.ts"
 
-/** One history of a recording: that of the branch that was shown, up to the moment at which it was left. */
+/** One history from a recording: the branch that was displayed, up to the time at which it was saved. */
 export interface Recorded {
   readonly recording: Recording
   readonly now: Micros
-  /** Left out where the world broke off there. */
+  /** Absent if the simulation crashed at that time. */
   readonly hash?: string
   readonly outcomes: Outcomes | undefined
 }
@@ -20,10 +20,10 @@ export interface Recorded {
 export const isLink = (source: string): boolean =>
   /(?:#|^\s*)orrery\d+\.|^https?:\/\//.test(source) && !existsSync(source)
 
-/** What error messages call a source: a link is too long to print. */
+/** The name of a source in error messages. A link is too long to print. */
 export const nameOfSource = (source: string): string => (isLink(source) ? "the link" : source)
 
-/** The recording that a word of the command line names: a link to the page, or a file with a recording or a link. */
+/** Reads the recording that a command-line argument names: a link to the page, or a file with a recording or a link. */
 export async function readRecorded(source: string): Promise<Result<Recorded>> {
   const text = isLink(source) ? source : readFileAt(".", source)
   if (typeof text !== "string") return refusal(text.problem)

@@ -1,4 +1,4 @@
-// Writes what is generated, then runs the command, whose imports need it.
+// Generates the code that the command's imports need, then runs the command.
 import { generate } from "../tools/generate/generate.ts"
 
 generate()

@@ -2,7 +2,7 @@ import { readText } from "../base/decode-text.ts"
 
 /** Attributes that hold a text or the URL of one. */
 const textAttributes = ["manifest", "scenario", "recording"]
-/** Attributes that the frame gets as they are. */
+/** Attributes that are passed to the frame unchanged. */
 const plainAttributes = ["seed", "profile", "lang", "panes", "link", "lesson", "view"]
 /** Browsers refuse a longer address without an error. */
 const lengthMax = 2e6

@@ -8,11 +8,11 @@ import { readNews } from "./news.ts"
 import { drawing, style } from "./poster.ts"
 import { addRunButtons } from "./run-buttons.ts"
 
-/** The URL of this script, beside which the build lies. A module has no `currentScript`. */
+/** This script, whose URL locates the rest of the build. A module has no `currentScript`. */
 const script = document.currentScript ?? document.querySelector('script[src*="embed.js"]')
 const home = new URL(script?.getAttribute("src") ?? "", document.baseURI)
 
-/** The height that the frame will ask for, so that the page does not shift when it does. */
+/** The height that the frame will request, so that the page does not shift when it does. */
 const heightOf = (cluster: HTMLElement): number =>
   cluster.offsetWidth < 560 || cluster.matches("[lesson],[scenario]") ? 680 : 480
 
@@ -32,7 +32,7 @@ class Cluster extends HTMLElement implements OrreryCluster {
   #frame: HTMLIFrameElement | undefined
   /** In a sandbox the frame has no origin, and neither modules nor storage. */
   #sandboxed = false
-  /** Its `source` is the URL of the lesson or scenario. The frame may ask for files in that directory. */
+  /** Its `source` is the URL of the lesson or scenario. The frame may request files from that directory. */
   #parameters: URLSearchParams | undefined
   #state: "loading" | "ready" | "failed" = "loading"
   #queue: ClusterOrder[] = []
@@ -75,7 +75,7 @@ class Cluster extends HTMLElement implements OrreryCluster {
 
   start(): void {
     if (this.#frame) return
-    // There is no place for a frame yet.
+    // The element is not connected yet, so it cannot hold a frame.
     if (!this.shadowRoot) return this.setAttribute("load", "eager")
     this.#frame = document.createElement("iframe")
     this.#say(words.starting)
@@ -224,7 +224,7 @@ class Cluster extends HTMLElement implements OrreryCluster {
     this.#snapshot = snapshot
   }
 
-  /** Says why there is no cluster here, and links to it. */
+  /** Explains why the cluster could not be embedded, and links to it. */
   #explainBlock(why: string): void {
     const link = document.createElement("a")
     link.href = this.#frame?.src ?? ""

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { readNews } from "./news.ts"
 
-test("the page around hears what an embed tells", () => {
+test("parses the events that an embed sends to its host page", () => {
   expect(readNews({ orrery: 1, type: "ready", seed: 7 })).toEqual({ type: "ready", detail: { seed: 7 } })
   expect(readNews({ orrery: 1, type: "failed", message: "a worker has ended" })).toEqual({
     type: "failed",
@@ -13,7 +13,7 @@ test("the page around hears what an embed tells", () => {
   })
 })
 
-test("what is no news of this version is passed over, and nothing but what is known is handed on", () => {
+test("ignores invalid messages and other versions, and passes on only known fields", () => {
   for (const message of [
     undefined,
     null,

@@ -1,6 +1,6 @@
 import type { ClusterNews } from "../protocol/embed.ts"
 
-/** What each sort of news holds, by an example. */
+/** An example of each event type, which defines its fields and their types. */
 const examples: { readonly [T in ClusterNews["type"]]: Omit<Extract<ClusterNews, { type: T }>, "type"> } = {
   ready: { seed: 1 },
   predicted: { lesson: "", prediction: "", guess: "" },
@@ -11,7 +11,9 @@ const examples: { readonly [T in ClusterNews["type"]]: Omit<Extract<ClusterNews,
   resize: { height: 1 },
 }
 
-/** What a message of the frame tells, whatever else it holds: undefined where it is no news of this version. */
+/**
+ * Extracts the known fields of an event from the frame. Undefined if the message is not a valid event of this version.
+ */
 export function readNews(
   message: unknown,
 ): { readonly type: ClusterNews["type"]; readonly detail: Readonly<Record<string, unknown>> } | undefined {

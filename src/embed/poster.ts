@@ -1,4 +1,4 @@
-/** The look of the element, `height` pixels high. The colours are those of the page that will take the poster's place. */
+/** The element's CSS, `height` pixels high. The colours match the page that will replace the poster. */
 export const style = (height: number, theme: string): string => `
 :host{--canvas:light-dark(#fff,#0e1116);--surface:light-dark(#f6f8fa,#161b22);--line:light-dark(#d8dee6,#2a323d);--text:light-dark(#1b222c,#e6eaf0);--accent:light-dark(#2f5bd7,#7aa2ff);--ready:light-dark(#1d735a,#4fd29a);
 color-scheme:${theme === "light" || theme === "dark" ? theme : "light dark"};display:block;position:relative;box-sizing:border-box;height:${height}px;overflow:hidden;border:1px solid var(--line);border-radius:6px;background:linear-gradient(var(--surface) 32px,var(--line) 0 33px,#0000 0),linear-gradient(0deg,var(--surface) 164px,var(--line) 0 165px,var(--canvas) 0);color:var(--text);font:13px/18px system-ui,sans-serif}
@@ -13,7 +13,10 @@ p{z-index:1;background:var(--canvas);color:inherit;cursor:auto;border:1px solid 
 const box = (width: number, height: number, y: number, ...xs: readonly number[]): string =>
   xs.map((x) => `M${x} ${y}h${width}v${height}h${-width}z`).join("")
 
-/** A picture of what is to come, where it will be: the control plane, three machines and their hearts. */
+/**
+ * A placeholder drawing in the layout of the real diagram: the control plane, and three machines with their heartbeat
+ * rings.
+ */
 export function drawing(): SVGSVGElement {
   const element = <K extends keyof SVGElementTagNameMap>(
     name: K,

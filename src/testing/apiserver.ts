@@ -15,7 +15,7 @@ import { actorId, type Body, type Context, type HostId, type HostSpec, type Prog
 import { World, type Moment } from "../sim/world.ts"
 import { etcd } from "../etcd/etcd.ts"
 
-/** A client that sends what it is told and keeps what it gets. */
+/** The state of a test client that sends scripted requests and records the responses. */
 interface ScriptedState {
   readonly net: Sockets
   readonly server: string
@@ -62,7 +62,7 @@ const client: Program<ScriptedState> = {
 
 export const scriptedClient = client as Program
 
-/** What has that client send a request. */
+/** The input that makes the scripted client send a request. */
 export function requestOf(
   n: number,
   method: HttpRequest["method"],
@@ -84,7 +84,7 @@ export function requestOf(
   return deepFreeze({ type: "request", n, request, watch: false })
 }
 
-/** What a client on that host was answered, oldest first. */
+/** The responses that the client on that host received, oldest first. */
 export function answersOf(world: World, host: HostId): readonly HttpResponse[] {
   const state = world.kernels[0]?.hosts[host - 1]?.actors[1]?.state as ScriptedState | undefined
   return (state?.got?.values() ?? [])
@@ -112,9 +112,9 @@ export interface ApiWorldOptions {
   readonly observer?: Observer
   readonly program?: Program
   readonly strict?: boolean
-  /** What runs beside the API server on its host. */
+  /** Other programs to run on the API server's host. */
   readonly beside?: readonly (readonly [program: Program, config: Json])[]
-  /** Whether to run until the server has made its namespaces. */
+  /** Whether to run until the server has created its namespaces. */
   readonly booted?: boolean
 }
 
@@ -123,7 +123,7 @@ export const admin = Object.freeze({
   groups: Object.freeze(["system:masters", "system:authenticated"]),
 })
 
-/** A control plane of etcd and API server, and a client on another host of the rack. */
+/** A control plane of etcd and an API server, and a client on another host in the same rack. */
 export class ApiWorld {
   readonly world: World
   readonly #setup: Setup
@@ -177,12 +177,12 @@ export class ApiWorld {
     if (booted) this.run(3)
   }
 
-  /** The same world from a moment on, apart. */
+  /** An independent copy of the world, resumed from a checkpoint. */
   fork(from: Moment, observer?: Observer): World {
     return new World(this.#setup, { from, ...(observer ? { observer } : {}) })
   }
 
-  /** Has the client send a request; gives the number under which the answers are kept. */
+  /** Makes the client send a request. Returns the number under which its responses are recorded. */
   send(
     method: HttpRequest["method"],
     path: string,
@@ -208,7 +208,7 @@ export class ApiWorld {
     return n
   }
 
-  /** Sends a request, runs until it is answered (at most 20 s) and gives the response. */
+  /** Sends a request, runs until it is answered (at most 20 s) and returns the response. */
   ask(
     method: HttpRequest["method"],
     path: string,
@@ -226,12 +226,12 @@ export class ApiWorld {
     throw new Error(`no response to ${method} ${path}`)
   }
 
-  /** Like {@link ask}, for answers that are objects. */
+  /** Like {@link request}, but returns the response body as an API object. */
   object(method: HttpRequest["method"], path: string, body?: unknown, type?: string): ApiObject {
     return this.ask(method, path, body, type).body as unknown as ApiObject
   }
 
-  /** Makes the ServiceAccount under which Pods of the namespace run; where there is no controller manager, nobody else does. */
+  /** Creates the namespace's default ServiceAccount, because there is no controller manager to do so. */
   account(namespace = "default"): void {
     this.object("POST", `/api/v1/namespaces/${namespace}/serviceaccounts`, {
       apiVersion: "v1",
@@ -267,7 +267,7 @@ export class ApiWorld {
     return this.got.find((got) => got.n === n && got.what === "response")?.value as HttpResponse | undefined
   }
 
-  /** What a watch has told. */
+  /** The events that a watch has received. */
   events(n: number): readonly WatchEvent[] {
     return eventsIn(this.world, n)
   }

@@ -8,7 +8,7 @@ interface Handled {
   readonly actor: string
 }
 
-/** Keeps all that a world of one shard handles, for tests that walk back from it. */
+/** Records every event that a single-shard world handles, so that tests can follow causal chains. */
 export class Witness {
   readonly #handled = new Map<EventId, Handled>()
   readonly #said = new Map<EventId, Evidence[]>()
@@ -25,25 +25,25 @@ export class Witness {
       }
   }
 
-  /** The first message whose words match, handled at or after `from`. */
+  /** The first event whose description matches, handled at or after `from`. */
   find(words: RegExp, from = 0 as Micros): EventId {
     for (const [id, handled] of this.#handled) if (handled.event.at >= from && words.test(wordsOf(handled))) return id
     throw new Error(`nothing is like ${words}`)
   }
 
-  /** All such messages. */
+  /** All events whose description matches. */
   all(words: RegExp): readonly EventId[] {
     return [...this.#handled].filter(([, handled]) => words.test(wordsOf(handled))).map(([id]) => id)
   }
 
-  /** The way back from an event, the event itself first. */
+  /** The causal chain of an event, starting with the event itself. */
   chain(event: EventId): readonly string[] {
     const lines: string[] = []
     for (let at = this.#handled.get(event); at; at = this.#handled.get(at.event.cause)) lines.push(wordsOf(at))
     return lines
   }
 
-  /** What was said of the decisions that were made because of an event. */
+  /** The evidence recorded for the decisions that an event caused. */
   saidOf(event: EventId): readonly Evidence[] {
     return this.#said.get(event) ?? []
   }
@@ -57,7 +57,7 @@ export class Witness {
   }
 }
 
-/** Who heard what: a request with its object, a timer by its name. */
+/** Describes an event and its recipient: a request with its object, or a timer by its name. */
 function wordsOf({ event: { body, timer }, actor }: Handled): string {
   if (timer !== "") return `${actor}: timer ${timer.split("/")[0]}`
   if (!isPacket(body)) return `${actor}: ${body.type}`

@@ -14,7 +14,7 @@ import {
   type View,
 } from "../controllers/runtime/contract.ts"
 
-/** A controller alone with what it sees and remembers: for its decisions, without a cluster. */
+/** Runs one controller against in-memory objects and its own memory, to test its decisions without a cluster. */
 export class Desk {
   readonly objects = Object.fromEntries(
     Object.keys(sources).map((source) => [source, new Table<string, ApiObject>()]),
@@ -51,7 +51,7 @@ export class Desk {
     }
   }
 
-  /** The controller starts with what is there. */
+  /** Starts the controller with the current objects. */
   begin(): void {
     this.#remember(this.#controller.begin?.(this.view))
   }
@@ -71,7 +71,7 @@ export class Desk {
     return this.#controller.wakes({ source: "nodes", ...seen }, this.view)
   }
 
-  /** Decides about a key and remembers what it says. */
+  /** Reconciles a key and stores the plan's memory updates. */
   look(key: string): Plan {
     const plan = this.#controller.reconcile(key, this.view)
     this.#remember(plan.remember)
@@ -86,5 +86,5 @@ export class Desk {
   }
 }
 
-/** The body of a plan's only write; undefined where it writes nothing. */
+/** The body of a plan's only write; undefined if it writes nothing. */
 export const bodyOf = (plan: Plan): unknown => (plan.type === "write" ? plan.writes[0]?.body : undefined)

@@ -16,7 +16,7 @@ import {
 } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
 
-/** Two hosts for tests of the network: a server that answers, and a client that is told what to do and keeps what it gets. */
+/** State for network tests with two hosts: an echo server, and a scripted client that records what it receives. */
 export interface EchoState {
   readonly net: Sockets
   readonly got: Table<
@@ -119,7 +119,7 @@ export class EchoWorld {
     this.world.input(0 as ActorId, { type: "net/unrule", id: "test" } as Body)
   }
 
-  /** What the client or server got so far, of one type. */
+  /** The deliveries of one type that the client or server has received so far. */
   got(host: HostId, type: string): readonly (readonly [Micros, Delivery])[] {
     const state = this.world.kernels[0]?.hosts[host - 1]?.actors[1]?.state as EchoState
     return (state.got?.values() ?? []).filter(([, delivery]) => delivery.type === type) as never

@@ -23,7 +23,7 @@ import { type LeaseId, noLease } from "../etcd/key-value.ts"
 import type { MemberState } from "../etcd/member.ts"
 import type { EtcdRequest, WatchMessage } from "../etcd/protocol.ts"
 
-/** A member of the store and a client that is told what to ask and keeps what it gets. */
+/** The state of a test client that sends scripted requests to an etcd member and records the responses. */
 interface ClientState {
   readonly net: Sockets
   readonly etcd: EtcdClient
@@ -31,7 +31,7 @@ interface ClientState {
   readonly handles: Table<number, Handle>
 }
 
-/** What came back, when, and for which question. */
+/** A response or stream event, with its time and the number of its request. */
 export interface Got {
   readonly at: Micros
   readonly n: number
@@ -84,21 +84,21 @@ export const memberHost = 1 as HostId
 
 export interface EtcdWorldOptions {
   readonly seed?: number
-  /** How many members there are: each has a client of its own. */
+  /** The number of members. Each has its own client. */
   readonly members?: number
-  /** How many of them found the cluster, if not all. */
+  /** How many of them bootstrap the cluster, if not all. */
   readonly founders?: number
-  /** What runs in the place of etcd. */
+  /** A program to run instead of etcd. */
   readonly program?: Program<MemberState>
   readonly fsyncMicros?: Micros
   readonly snapshotCount?: number
   readonly quotaBytes?: number
   readonly observer?: Observer
-  /** Whether to run until the member leads. */
+  /** Whether to run until a leader is elected. */
   readonly booted?: boolean
 }
 
-/** Members and their clients in one rack; the first member's host is called control-plane. */
+/** etcd members and their clients in one rack. The first member's host is named control-plane. */
 export class EtcdWorld {
   readonly world: World
   readonly #setup: Setup
@@ -153,19 +153,19 @@ export class EtcdWorld {
     if (booted) this.world.run((seconds(2) + 2 * fsyncMicros) as Micros)
   }
 
-  /** The same world from a moment on. */
+  /** A copy of the world, resumed from a checkpoint. */
   fork(from: Moment): World {
     return new World(this.#setup, { from })
   }
 
-  /** Has a member's client ask; gives the number under which the answers are kept. */
+  /** Makes a member's client send a request. Returns the number under which its responses are recorded. */
   ask(request: EtcdRequest, at?: Micros, member = 1): number {
     const n = ++this.#asked
     this.world.input(actorId((this.#members + member) as HostId, 1), { type: "ask", n, request } as Body, at)
     return n
   }
 
-  /** The number of the next question. */
+  /** The number of the next request. */
   get nextQuestion(): number {
     return this.#asked + 1
   }
@@ -182,7 +182,7 @@ export class EtcdWorld {
     this.world.input(actorId(member as HostId, 0), { type, process: "etcd" } as Body, at)
   }
 
-  /** Cuts members off from everybody but their clients, or ends that. */
+  /** Partitions these members from the other members, but not from their clients. An empty list ends the partition. */
   cut(members: readonly number[], at?: Micros): void {
     const names = members.map((member) => this.#setup.hosts[member - 1]?.name ?? "")
     const others = this.#setup.hosts.slice(0, this.#members).flatMap(({ name }) => (names.includes(name) ? [] : [name]))
@@ -193,7 +193,7 @@ export class EtcdWorld {
     this.world.input(0 as ActorId, body as Body, at)
   }
 
-  /** What members remember, of those whose process runs. */
+  /** The state of each running member. */
   get states(): readonly MemberState[] {
     return (this.world.kernels[0]?.hosts ?? []).slice(0, this.#members).flatMap(({ actors }) => {
       const member = actors.find((actor) => actor?.program === "etcd" && actor.condition !== "ended")
@@ -201,7 +201,7 @@ export class EtcdWorld {
     })
   }
 
-  /** What members would find on their disks after a loss of power. */
+  /** The data that would be on each member's disk after a power loss. */
   get disks(): readonly Pick<Disk, "read">[] {
     return (this.world.kernels[0]?.hosts ?? [])
       .slice(0, this.#members)
@@ -214,7 +214,7 @@ export class EtcdWorld {
       .flatMap(({ actors }) => (actors[1]?.state as Partial<ClientState> | undefined)?.got?.values() ?? [])
   }
 
-  /** Asks, runs for a second and gives the answer. */
+  /** Sends a request, runs for a second and returns the response. */
   answer(request: EtcdRequest): unknown {
     const n = this.ask(request)
     this.run(1)

@@ -16,7 +16,10 @@ import {
 } from "../sim/types.ts"
 import type { Split } from "../sim/world.ts"
 
-/** A small world for tests of the kernel and the network: every host calls, watches, writes to its disk and draws numbers. */
+/**
+ * State for a small world that tests the kernel and the network: every host makes calls, watches, writes to its disk
+ * and draws random numbers.
+ */
 interface GossipState {
   readonly net: Sockets
   readonly seen: Table<string, number>
@@ -68,7 +71,7 @@ function turn(state: GossipState, context: Context): void {
 
 const hostCount = 6
 
-/** Somebody on the first host who cuts off, crashes and restarts the others, as who directs a play does. */
+/** A process on the first host that partitions, crashes and restarts the other hosts, as the scenario runner does. */
 const director: Program = {
   name: "director",
   start(context) {
@@ -94,7 +97,9 @@ const director: Program = {
   },
 }
 
-/** Six hosts in three zones and one outside them; `directed`: somebody on the first one does things to the others. */
+/**
+ * Six hosts in three zones and one outside them. With `injectsFaults`, the first host injects faults into the others.
+ */
 export function gossipSetup(seed: number, directed = false): Setup {
   const hosts: HostSpec[] = Array.from({ length: hostCount }, (_, i) => ({
     name: `host-${i + 1}`,
@@ -119,7 +124,7 @@ export function gossipSetup(seed: number, directed = false): Setup {
   }
 }
 
-/** The gossip world in `shards` shards whose messages are cloned on the way, as between workers. */
+/** Splits the gossip world into `shards` shards. Messages between them are cloned, as they are between workers. */
 export function gossipSplit(setup: Setup, shards: number): Split {
   const shardOf = (host: HostId): number => (host - 1) % shards
   return { shards, shardOf, floor: floorBetweenHosts(defaultLatencies), carry: (events) => structuredClone(events) }

@@ -1,4 +1,7 @@
-/** An example of a text of Markdown: what stands between its fences, and what its first line calls it: `# web.yaml`, `// page.js`; "" where that says nothing. */
+/**
+ * A fenced code block in Markdown. `name` comes from a first line such as `# web.yaml` or `// page.js`, and is ""
+ * without one.
+ */
 export interface Example {
   readonly language: string
   readonly name: string

@@ -1,26 +1,29 @@
 import { splitWords } from "../kubectl/words.ts"
 
-/** A call of kubectl that two implementations make, and by which words it is known: the line, and which of its kind it is. */
+/** A kubectl call that both implementations run. Its ID is the command line, plus a number if that line is repeated. */
 export interface Call {
   readonly id: string
   readonly words: readonly string[]
   readonly stdin: string
 }
 
-/** A script of calls, and the files that lie in the folder where they are made. */
+/** A script of calls, and the files in their working directory. */
 export interface Calls {
   readonly files: Readonly<Record<string, string>>
   readonly calls: readonly Call[]
 }
 
-/** What a call said and how it ended. */
+/** A call's output and exit code. */
 export interface Answer {
   readonly stdout: string
   readonly stderr: string
   readonly exit: number | null
 }
 
-/** Reads a script: "$ line" is a call, "$ line <END" has the lines up to END on its standard input, "== path" begins a file; "# " begins a word to the reader. */
+/**
+ * Parses a script. "$ line" is a call, "$ line <END" reads the lines up to END as standard input, "== path" begins a
+ * file, and "# " begins a comment.
+ */
 export function readCalls(text: string): Calls {
   const files: Record<string, string> = {}
   const calls: Call[] = []
@@ -54,12 +57,12 @@ function linesUpTo(lines: string[], end: string): string {
     .join("")
 }
 
-/** What a side or a moment has of its own, and what stands for it in what both said. */
+/** Patterns for output that differs between the sides or over time, and their placeholders. */
 const own: readonly (readonly [RegExp, string])[] = [
-  // What nothing acts on here is said by ours alone, and on purpose.
+  // Only our kubectl warns about fields that are not simulated, which is intended.
   [/^Warning: \S+: not simulated: .*\n/gm, ""],
   [/^Not Simulated:\n(?: .*\n)+/gm, ""],
-  // How many of these there are is a matter of chance.
+  // The number of these lines depends on timing.
   [/^Waiting for deployment .*\n/gm, ""],
   [/\b[EWI]\d{4} \d\d:\d\d:\d\d\.\d+ +\d+ /g, "<log> "],
   [/[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g, "<uid>"],
@@ -67,7 +70,7 @@ const own: readonly (readonly [RegExp, string])[] = [
   [/[A-Z][a-z]{2}, \d\d [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d [+-]\d{4}/g, "<date>"],
   [/(resourceVersion"?: |^ResourceVersion:\s+)"?\d+"?/gm, "$1<version>"],
   [/(\bResource Version: +)\d+|(\\"resourceVersion\\":\\")\d+/g, "$1$2<version>"],
-  // When it wrote its files: nobody asks ours for that.
+  // The timestamps of kubectl's temporary files, which ours need not match.
   [/\t\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ \+0000/g, ""],
   [/\/tmp\/(LIVE|MERGED)-\d+/g, "/tmp/$1-<random>"],
   [/\b(?:shop-[12]|node-\d)\b|<(?:node|ns)>/g, "<own>"],
@@ -85,7 +88,7 @@ const own: readonly (readonly [RegExp, string])[] = [
   [/(?<=[\s(]|^)(?:\d+[smhdy]){1,2}(?=[\s,)]|$)/gm, "<age>"],
 ]
 
-/** The text without what is a side's own, and with columns only as wide as what is said the same by both. */
+/** Replaces side-specific values with placeholders, and normalizes column widths if those values affect them. */
 export function masked(text: string, mine: Readonly<Record<string, string>>): string {
   const named = Object.entries(mine).reduce((all, [name, value]) => all.replaceAll(value, `<${name}>`), text)
   const whole = own.reduce((all, [what, name]) => all.replace(what, name), named)

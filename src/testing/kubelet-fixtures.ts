@@ -2,7 +2,7 @@ import type { ContainerStatus, Pod } from "../api/kinds/core/pod/types.ts"
 import type { Micros } from "../base/time.ts"
 import type { RuntimeContainer, RuntimePod, Sandbox } from "../containers/runtime/records.ts"
 
-/** A container's status as the tables write it down: Go's field names. */
+/** A container status as upstream's test tables write it, with Go's field names. */
 export interface TableStatus {
   readonly ID: string
   readonly Name: string
@@ -31,7 +31,7 @@ export interface TablePodStatus {
   }[]
 }
 
-/** A Pod of a table, with the parts that are left out there. */
+/** Completes a Pod from a test table with the fields that the table omits. */
 export function podOf(pod: Partial<Pod> & { spec?: Partial<Pod["spec"]> }): Pod {
   return {
     ...pod,
@@ -41,7 +41,9 @@ export function podOf(pod: Partial<Pod> & { spec?: Partial<Pod["spec"]> }): Pod 
   } as Pod
 }
 
-/** Times of the tables stand for themselves: the record holds their place in `times`. */
+/**
+ * Converts a table's Pod status. Its timestamps are opaque: each is appended to `times` and stored as its index there.
+ */
 export function runtimeOf(status: TablePodStatus | undefined, times: string[] = []): RuntimePod {
   const timed = (key: "startedAt" | "finishedAt", text: string | undefined): Partial<RuntimeContainer> =>
     text === undefined ? {} : { [key]: (times.push(text) - 1) as Micros }
@@ -76,7 +78,7 @@ export function runtimeOf(status: TablePodStatus | undefined, times: string[] = 
   }
 }
 
-/** A status without what the tables leave out: empty last states, and `started`. */
+/** A status without the fields that the tables omit: an empty `lastState`, and `started`. */
 export function bareStatus({ started: _started, lastState, ...rest }: ContainerStatus): object {
   return { ...rest, ...(lastState && Object.keys(lastState).length > 0 ? { lastState } : {}) }
 }

@@ -9,7 +9,7 @@ import { actorId, type ActorId, type Body, type HostId } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
 import { answersOf, requestOf, scriptedClient } from "./apiserver.ts"
 
-/** A whole cluster and somebody for each of its API servers who sends requests to it. */
+/** A full test cluster with one client for each of its API servers. */
 export class Lab {
   readonly world: World
   readonly #somebody: HostId
@@ -45,7 +45,7 @@ export class Lab {
     this.world.run(at)
   }
 
-  /** Sends a request to the API server of that control plane, from 1. */
+  /** Sends a request to the API server of a control plane node, numbered from 1. */
   ask(method: "GET" | "POST" | "PATCH" | "DELETE", path: string, body?: Json, plane = 1): void {
     this.world.input(
       actorId((this.#somebody + plane - 1) as HostId, 1),
@@ -53,12 +53,12 @@ export class Lab {
     )
   }
 
-  /** What was answered to requests to that API server, oldest first. */
+  /** The responses from that API server, oldest first. */
   answers(plane = 1): readonly HttpResponse[] {
     return answersOf(this.world, (this.#somebody + plane - 1) as HostId)
   }
 
-  /** Runs a line on the laptop. */
+  /** Runs a command on the laptop. */
   line(line: string): void {
     const laptop = this.world.kernels[0]?.hosts.find(({ spec }) => spec.name === "laptop")
     this.world.input(laptop?.actors[1]?.id as ActorId, { type: "terminal/line", run: `${++this.#asked}`, line } as Body)
@@ -76,7 +76,7 @@ export class Lab {
     this.world.input(0 as ActorId, { type: "net/unrule", id: "cut" } as Body)
   }
 
-  /** The store's. */
+  /** etcd's current revision. */
   get revision(): number {
     return storeRevision(this.world.kernels[0] as never)
   }
@@ -103,7 +103,7 @@ export class Lab {
     )
   }
 
-  /** The Pods of namespace default that are not on their way out: name, node, image, whether ready. */
+  /** A summary of each Pod in the default namespace that is neither terminating nor finished. */
   pods(): readonly {
     readonly name: string
     readonly node: string
@@ -145,7 +145,7 @@ export class Lab {
   }
 }
 
-/** The documentation's Deployment. */
+/** The nginx Deployment from the Kubernetes documentation. */
 export const nginx = (image = "nginx:1.27", replicas = 3): JsonObject => ({
   apiVersion: "apps/v1",
   kind: "Deployment",

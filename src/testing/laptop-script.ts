@@ -8,13 +8,13 @@ import { World, type Moment } from "../sim/world.ts"
 
 const topology = { ...defaultTopology, nodes: 1 }
 
-/** A cluster of one node, and whoever sits at its laptop. */
+/** A single-node cluster, with a driver for its laptop's terminal. */
 export class LaptopScript {
   readonly world: World
   #entered: number
   readonly #heard: TerminalOutput[] = []
 
-  /** The same at another moment, when so many lines had been entered. */
+  /** Optionally resumes from a checkpoint, at which `entered` commands had been entered. */
   constructor(from?: Moment, entered = 0) {
     this.world = new World(
       openCluster(topology, { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true }).setup,
@@ -24,7 +24,7 @@ export class LaptopScript {
     if (!from) this.run(15)
   }
 
-  /** How many lines were entered. */
+  /** The number of commands entered so far. */
   get entered(): number {
     return this.#entered
   }
@@ -38,7 +38,7 @@ export class LaptopScript {
     this.world.input(actorId(laptopOf(topology), 1), input)
   }
 
-  /** Enters a line; gives the name of its run. */
+  /** Enters a command and returns its run ID. */
   enter(line: string, { stdin, shell }: { readonly stdin?: string; readonly shell?: string } = {}): string {
     const run = `run-${++this.#entered}`
     this.give({
@@ -51,7 +51,7 @@ export class LaptopScript {
     return run
   }
 
-  /** A text for what runs; null is the end of what is typed. */
+  /** Types text into a running command. null sends EOF. */
   type(run: string, text: string | null): void {
     this.give(text === null ? { type: "terminal/eof", run } : { type: "terminal/type", run, text })
   }
@@ -71,7 +71,7 @@ export class LaptopScript {
       .join("")
   }
 
-  /** What was typed for a finished run and is left for the shell. */
+  /** The input that a finished command did not read, which goes to the shell. */
   unread(run: string): string | undefined {
     const end = this.#heard.findLast((output) => output.run === run)
     return end?.type === "terminal/end" ? end.unread : undefined

@@ -6,7 +6,7 @@ import type { TerminalOutput } from "../shell/terminal.ts"
 import { actorId, type Body, type HostId } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
 
-/** A cluster, and whoever sits at its laptop or at the console of a machine. */
+/** A cluster, with a driver for the laptop's terminal and the machines' consoles. */
 export class Laptop {
   readonly world: World
   readonly #topology: Topology
@@ -26,20 +26,20 @@ export class Laptop {
     this.#heard.push(...(this.world.takeOutputs() as unknown as TerminalOutput[]))
   }
 
-  /** What happens to a machine, or to a process of it. */
+  /** Sends an input to a machine, or to one of its processes. */
   machine(name: string, body: object): void {
     const place = this.world.kernels[0]?.hosts.findIndex(({ spec }) => spec.name === name) ?? -1
     this.world.input(actorId((place + 1) as HostId, 0), body as Body)
   }
 
-  /** Enters a line; gives the name of its run. */
+  /** Enters a command and returns its run ID. */
   enter(line: string, more: { readonly stdin?: string; readonly shell?: string } = {}, host?: string): string {
     const run = `run-${++this.#entered}`
     this.tell({ type: "terminal/line", run, line, ...more }, host)
     return run
   }
 
-  /** Anything else that is done at a terminal. */
+  /** Sends any other terminal input. */
   tell(body: object, host?: string): void {
     const members = (this.world.kernels[0]?.hosts ?? []).map(({ spec, removed }) => ({ spec, removed }))
     this.world.input(terminalAt(host, members, this.#topology) ?? actorId(laptopOf(this.#topology), 1), body as Body)
@@ -65,7 +65,7 @@ export class Laptop {
     return this.said(run)
   }
 
-  /** The lines, with what each says. */
+  /** Runs each line and returns a transcript of the commands and their output. */
   play(lines: string, within = 5): string {
     return lines
       .trim()

@@ -38,7 +38,10 @@ export function isLinearizable(history: readonly Operation[]): boolean {
   return search([...operations.keys()], null)
 }
 
-/** An operation with an unknown outcome whose value nobody saw can be taken not to have happened. The others must have. */
+/**
+ * An operation with an unknown outcome whose value was never read can be assumed not to have happened. All others must
+ * have.
+ */
 function withoutUnobserved(history: readonly Operation[]): readonly Operation[] {
   const seen = new Set(history.map(({ sees }) => sees))
   const kept = history.filter(({ end, writes }) => end < Infinity || (writes !== undefined && seen.has(writes)))

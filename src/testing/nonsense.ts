@@ -7,7 +7,7 @@ import { isObject, type Json, type JsonObject } from "../base/json.ts"
 
 const examples = new URL("../../lessons/examples/", import.meta.url)
 
-/** The objects of the examples, and every kind with nothing but a name. */
+/** The objects in the example manifests, and a minimal object of every kind. */
 export const objects: readonly JsonObject[] = [
   ...readdirSync(examples).flatMap((file) =>
     readDocuments(readFileSync(new URL(file, examples), "utf8")).documents.map(({ value }) => value as JsonObject),
@@ -23,7 +23,7 @@ export const objects: readonly JsonObject[] = [
 
 const nothings: readonly Json[] = [null, {}, [], "", "x", 0, -1, true, [null], [{}], { a: null }]
 
-/** The value with what lies at one of its places replaced, or taken away. */
+/** A copy of the value with its node at `position` replaced, or removed. */
 function spoilt(value: Json, place: number, by: Json | undefined): Json {
   const seen = { places: 0 }
   const visit = (at: Json): Json | undefined => {
@@ -32,7 +32,7 @@ function spoilt(value: Json, place: number, by: Json | undefined): Json {
     if (!isObject(at)) return at
     return Object.fromEntries(
       Object.entries(at).flatMap(([key, item]) => {
-        // What says which kind it is stays.
+        // Keep the fields that identify the kind.
         const next = key === "apiVersion" || key === "kind" ? item : visit(item as Json)
         return next === undefined ? [] : [[key, next]]
       }),
@@ -45,7 +45,7 @@ function spoilt(value: Json, place: number, by: Json | undefined): Json {
 export const kindOf = ({ apiVersion, kind }: JsonObject): Kind | undefined =>
   builtinRegistry.byKind(apiVersion as string, kind as string)
 
-/** One of the objects and what becomes of it when something is taken from it or put in its place. */
+/** Generates one of the objects, and a copy in which one value is removed or replaced. */
 export const nonsense = fc
   .record({
     object: fc.constantFrom(...objects),

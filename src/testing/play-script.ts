@@ -19,7 +19,7 @@ metadata: {name: web}
 spec: {selector: {app: web}, ports: [{port: 80}]}
 `
 
-/** A node dies under a shop that has users; whether its Pods are elsewhere in time is the learner's work. */
+/** A scenario in which a node crashes under traffic. The learner must get its Pods running elsewhere in time. */
 export const outage: JsonObject = {
   title: "A node dies",
   marks: ["before"],

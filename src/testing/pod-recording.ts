@@ -3,7 +3,10 @@ import { applyMerge } from "../api/patch/json-merge.ts"
 import { eventWords, podWords } from "./pod-story.ts"
 import { sharedText } from "./tables.ts"
 
-/** What somebody but a kubelet did to a Pod in a recording, scheduler aside: milliseconds since its beginning, and the request that does the same. */
+/**
+ * A recorded write to a Pod by a client other than the kubelet or the scheduler: its time in milliseconds since the
+ * start, and the equivalent request.
+ */
 export interface Deed {
   readonly t: number
   readonly line: string
@@ -11,7 +14,7 @@ export interface Deed {
 
 export interface PodRecording {
   readonly deeds: readonly Deed[]
-  /** What was told of each Pod, in order: statuses and events apart, as they are written over different ways. */
+  /** The updates of each Pod, in order. Statuses and events are separate, because they are written independently. */
   readonly told: ReadonlyMap<string, Told>
 }
 
@@ -32,7 +35,7 @@ interface Line {
   readonly patch?: JsonObject
 }
 
-/** A recording of a real kubelet's Pods; undefined where the recordings are not on this machine. */
+/** Reads a recording of a real kubelet's Pods; undefined if the recordings are not on this machine. */
 export function readPodRecording(name: string, until = Infinity): PodRecording | undefined {
   const text = sharedText(`traces/${name}.jsonl`)
   if (text === undefined) return undefined
@@ -97,7 +100,7 @@ function takePod(
   }
 }
 
-/** The Pod as it was asked for, bound already, without the token's volume. */
+/** The Pod as it was submitted, but already bound and without the token volume. */
 function freshPod(name: string, { spec }: JsonObject, nodeName: string): object {
   const bare = (container: JsonObject): object => ({ ...container, volumeMounts: [] })
   const { volumes: _volumes, containers, initContainers, ...rest } = spec as JsonObject
@@ -124,7 +127,10 @@ function takeEvent(
     )
 }
 
-/** Words without what differs from run to run: how long a pull took and what it weighed, and the registry's host, which the recorded runtime did not know. */
+/**
+ * Removes the text that differs between runs: a pull's duration and size, and the registry's host, which the recorded
+ * runtime did not know.
+ */
 export const comparable = (words: string): string =>
   words
     .replaceAll("docker.io/library/", "")

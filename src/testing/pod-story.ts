@@ -3,7 +3,7 @@ import type { JsonObject } from "../base/json.ts"
 import { changesAfter } from "../cluster/observe.ts"
 import type { ClusterScript } from "./transcript.ts"
 
-/** What becomes of Pods, told as it is stored: statuses as far as they change, and events, at a resolution of 50 ms. */
+/** Records the status changes and events of Pods as they are stored in etcd, at a resolution of 50 ms. */
 export class PodStory {
   readonly script: ClusterScript
   #revision = 0
@@ -14,7 +14,7 @@ export class PodStory {
     this.#take()
   }
 
-  /** Does what the lines say (see ClusterScript), with `run` in seconds or milliseconds; gives the story of it. */
+  /** Executes a script (see ClusterScript), with `run` in seconds or milliseconds. Returns the transcript. */
   play(text: string): string {
     const lines: string[] = []
     for (const line of text.split("\n")) {
@@ -30,7 +30,7 @@ export class PodStory {
     return lines.join("\n")
   }
 
-  /** What kubelets have told of one Pod so far, statuses and events apart. */
+  /** The statuses and events that kubelets have reported for one Pod so far. */
   told(name: string): { readonly statuses: readonly string[]; readonly events: readonly string[] } {
     return this.#told.get(name) ?? { statuses: [], events: [] }
   }
@@ -61,7 +61,7 @@ export class PodStory {
   }
 }
 
-/** An event of a Pod in one line. */
+/** Formats a Pod's Event as one line. */
 export function eventWords(event: JsonObject): string {
   const { name, fieldPath, uid } = event["involvedObject"] as Record<string, string>
   const count = Number(event["count"])
@@ -70,7 +70,7 @@ export function eventWords(event: JsonObject): string {
   return `${name}${part} ${event["reason"] as string}${count > 1 ? ` x${count}` : ""}: ${message}`
 }
 
-/** What a change of a Pod says. */
+/** Describes a change to a Pod. */
 export function podWords(name: string, object: JsonObject | undefined, before: JsonObject | undefined): string[] {
   if (!object) return [`${name} is gone`]
   if (!before) return [`${name} is created`]

@@ -13,7 +13,7 @@ interface NodeOptions {
   readonly spec?: object
 }
 
-/** A control plane with a scheduler that leads. */
+/** A control plane whose scheduler has won its leader election. */
 export function openScheduler(seed = 1): ApiWorld {
   const world = new ApiWorld({ seed, beside: [[scheduler as Program, { server: "10.0.0.10" }]] })
   world.run(3)
@@ -44,7 +44,7 @@ export function addNode(world: ApiWorld, name: string, { labels = {}, cpu = "4",
     spec,
     status: { capacity: amounts, allocatable: amounts },
   })
-  // Whatever Nodes get that are not ready: nobody looks after these.
+  // Remove the not-ready taint of a new Node, because no controller runs here to do so.
   world.ask("PATCH", `${nodePath}/${name}`, { spec: { taints: null } }, "application/merge-patch+json")
 }
 
@@ -68,7 +68,7 @@ export function addPod(world: ApiWorld, name: string, spec: object = {}, cpu?: s
 
 export const podNamed = (world: ApiWorld, name: string): Pod => world.object("GET", `${podPath}/${name}`) as Pod
 
-/** What the scheduler remembers: its own tests know what that is. */
+/** The scheduler's state. Its own tests cast it to its type. */
 export const memoryOf = (world: ApiWorld): unknown =>
   world.world.kernels
     .flatMap(({ hosts }) => hosts.flatMap((host) => host?.actors ?? []))

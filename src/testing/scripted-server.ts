@@ -7,16 +7,18 @@ import { end, listen, push, receive, respond, type Handle } from "../net/rpc.ts"
 import { noSockets, type Sockets } from "../net/sockets.ts"
 import type { Body, Program } from "../sim/types.ts"
 
-/** How a scripted server answers one request. A stream tells its chunks at once, and may end then. */
+/**
+ * A scripted server's response to one request. A stream sends its chunks immediately, and then ends if `ends` is set.
+ */
 export interface Line {
   readonly status?: number
   readonly headers?: Readonly<Record<string, string>>
   readonly body?: Json
   readonly chunks?: readonly (readonly Json[])[]
   readonly ends?: boolean
-  /** What the stream tells later. */
+  /** Items that the stream sends after a delay. */
   readonly later?: { readonly micros: Micros; readonly items: readonly Json[] }
-  /** It never answers. */
+  /** Never respond. */
   readonly silent?: boolean
 }
 
@@ -37,8 +39,8 @@ interface ScriptedState {
 }
 
 /**
- * An API server that says what it is told, whatever it is asked: a line for each request in turn, then the last one again.
- * A script per word that paths hold.
+ * A mock API server that returns scripted responses in order, and then repeats the last one. Each script is keyed by a
+ * substring of the request paths that it serves.
  */
 export function scriptedServer(scripts: Readonly<Record<string, readonly Line[]>>): Program<ScriptedState> {
   return {
@@ -59,12 +61,12 @@ export function scriptedServer(scripts: Readonly<Record<string, readonly Line[]>
         const lines = scripts[word] ?? []
         const line = lines[Math.min(before, lines.length - 1)]
         if (!line || line.silent) continue
-        const { status = 200, headers = {}, body: said = null, chunks, ends, later } = line
+        const { status = 200, headers = {}, body: content = null, chunks, ends, later } = line
         respond(
           context,
           state.net,
           delivery.handle,
-          deepFreeze({ status, headers, body: said }),
+          deepFreeze({ status, headers, body: content }),
           chunks ? "more" : "done",
         )
         for (const chunk of chunks ?? []) push(context, state.net, delivery.handle, deepFreeze(chunk))
@@ -77,7 +79,7 @@ export function scriptedServer(scripts: Readonly<Record<string, readonly Line[]>
   }
 }
 
-/** A line of a watch. */
+/** A watch event for a Lease. */
 export const said = (type: string, name: string, revision: number, more: JsonObject = {}): JsonObject => ({
   type,
   object: {
@@ -87,7 +89,7 @@ export const said = (type: string, name: string, revision: number, more: JsonObj
   },
 })
 
-/** The bookmark that ends the objects that were there. */
+/** The bookmark that ends a watch's initial events. */
 export const initialEnd = (revision: number): JsonObject => ({
   type: "BOOKMARK",
   object: {

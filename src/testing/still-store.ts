@@ -10,7 +10,7 @@ import type { Outcome, Request } from "../command-kit/asks.ts"
 
 const resources = resourcesOf(builtinRegistry)
 
-/** Answers reads from a few objects that stand still, and merge patches without keeping them. */
+/** Serves reads from a fixed set of objects. It answers merge patches, but does not store their result. */
 export function stillStore(objects: readonly ApiObject[], now = 0 as Instant): (request: Request) => Outcome {
   const still: StillObjects = {
     revision: "",

@@ -11,23 +11,16 @@ import type { Story } from "../why/contract.ts"
 import { storyOf } from "../why/story.ts"
 import { Past } from "../why/past.ts"
 
-/** Stories quote generated names and times, which only a released profile keeps fixed. */
+/** Explanations quote generated names and times, which only a released profile keeps fixed. */
 const topology = { ...defaultTopology, profile: 1 }
 
 /**
- * A whole cluster to which a learner does what the lines say, and who then asks why:
- *
- *     apply web
- *     run 30s
- *     crash node-2
- *     run 60s
- *     why nodes/node-2 Ready
- *
- * gives the story of each `why`.
- *
- * Lines: `run 30s`; `apply NAME` of a manifest; `kubectl …`; `crash|hang|resume|restart HOST`; `kill|stop|start|hang|resume PROCESS on
- * HOST`; `cut HOST`, `heal HOST`; `why KEY [CONDITION]`. `{first web}` and `{last web}` stand for the oldest and newest Pod whose
- * name begins so, `{the replicasets web}` for the newest object of another kind.
+ * Runs a script of learner actions on a full cluster, and returns the explanation for each `why` line.
+ * Lines: `run 30s`; `apply NAME` of a manifest; `kubectl …`; `crash|hang|resume|restart HOST`;
+ * `kill|stop|start|hang|resume PROCESS on HOST`; `cut HOST`, `heal HOST`; `why KEY [CONDITION]`, such as `why
+ * nodes/node-2 Ready`.
+ * `{first web}` and `{last web}` stand for the oldest and newest Pod with that name prefix, and `{the replicasets web}`
+ * for the newest object of another kind.
  */
 export class StoryScript {
   readonly past: Past
@@ -42,7 +35,7 @@ export class StoryScript {
     this.past.run(seconds(60))
   }
 
-  /** Does what the lines say; gives what was told. */
+  /** Executes the script and returns its explanations. */
   play(script: string): readonly Story[] {
     return script
       .split("\n")

@@ -6,7 +6,7 @@ import { dirname, join, relative } from "node:path"
 import type { Run } from "../command-kit/asks.ts"
 import { joinPath } from "../command-kit/paths.ts"
 
-/** Texts by relative path. */
+/** File contents by relative path. */
 export type Files = Record<string, string>
 
 export interface ToolResult {
@@ -19,7 +19,7 @@ const variables: Files = { PWD: "/work", HOME: "/home/learner" }
 const now = Date.UTC(2026, 0, 1, 12) * 1_000
 const missing = { problem: "no such file or directory" }
 
-/** Drives a command that uses no network. What it writes is added to `files`. */
+/** Runs a command that uses no network. The files that it writes are added to `files`. */
 export function runOffline(flow: Run<number>, files: Files): ToolResult {
   const output = { stdout: "", stderr: "" }
   const namesIn = (path: string): string[] => {

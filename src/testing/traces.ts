@@ -9,21 +9,21 @@ export { nodeBack, nodeKilled } from "./traces/scenarios.ts"
 export { pods } from "./traces/pods.ts"
 export { workloads } from "./traces/workloads.ts"
 
-/** How far a scenario here agrees with its recording. */
+/** How well a simulated scenario agrees with its recording. */
 export interface Report {
   readonly rows: number
-  /** Of 100 rows. */
+  /** In percent. */
   readonly agreeing: number
   readonly excused: readonly string[]
-  /** Disagreements without an excuse. */
+  /** Disagreements that no known deviation explains. */
   readonly unexcused: readonly string[]
-  /** Rows that do not count, as nothing is changed in them that is simulated. */
+  /** Rows that are not counted, because they change only things that are not simulated. */
   readonly uncounted: readonly string[]
-  /** Excuses that nothing needs. */
+  /** Known deviations that no longer match any disagreement. */
   readonly stale: readonly string[]
 }
 
-/** Plays a scenario and compares it with its recording, which must be on this machine. */
+/** Runs a scenario and compares it with its recording, which must be on this machine. */
 export function compareWithRecording(scenario: Scenario): Report {
   const read = readRecording(scenario.name, scenario.stage?.standIns)
   const recorded = { ...read, marks: marksOf(scenario, read) }
@@ -41,7 +41,10 @@ export function compareWithRecording(scenario: Scenario): Report {
   }
 }
 
-/** The recording's marks up to the scenario's end, with those that only the scenario names; each must mean something here, unless kubectl's writes are done as they were. */
+/**
+ * The recording's marks up to the scenario's end, plus those that only the scenario defines. Each must be mapped to an
+ * action or omitted, unless kubectl's writes are replayed.
+ */
 function marksOf({ acts, omitted, until, name, stage }: Scenario, { marks, rows }: Story): readonly Mark[] {
   const named = acts.flatMap((act): Mark[] => {
     if (marks.some(({ text }) => text === act.mark)) return []
@@ -62,7 +65,7 @@ function marksOf({ acts, omitted, until, name, stage }: Scenario, { marks, rows 
   return counted
 }
 
-/** Commands of kubectl are called by their verb. */
+/** A kubectl command is matched by its verb. */
 const isCalled = (text: string, key: string): boolean =>
   text === key ||
   (text.startsWith("$ kubectl ") && text.replace(/^\$ kubectl (-n \S+ )?/, "kubectl ").startsWith(`${key} `))

@@ -10,12 +10,12 @@ import type { Body, Context, HostSpec, Program, Unit } from "../sim/types.ts"
 import { trafficClient } from "../traffic/client.ts"
 import type { FlowSpec, TrafficInput } from "../traffic/flows.ts"
 
-/** Does something on the machine of whoever hears it. */
+/** An input that runs a callback in the context of the receiving process. */
 export interface Told extends Body {
   readonly do: (context: Context) => void
 }
 
-/** Serves port 80 of its address with a status after a while, and does what it is told. */
+/** The state of a test Pod that answers on port 80 with a configurable status, and runs callback inputs. */
 export interface PodState {
   heard: number
   status: number
@@ -44,7 +44,7 @@ const pod: Program<PodState> = {
   },
 }
 
-/** A machine's own process, which sets rules and routes; on the machine with the address of the DNS, it is the DNS. */
+/** A host process that sets rules and routes. On the machine with the DNS address, it also serves DNS. */
 const machine: Program<{ heard: number }> = {
   name: "machine",
   start(context) {
@@ -82,7 +82,7 @@ const host = (name: string, address: string, units: readonly Unit[]): HostSpec =
   bootMicros: seconds(5),
 })
 
-/** Two nodes with a Pod each, and the machine from which the traffic comes. */
+/** Two nodes with one Pod each, and the machine that sends the traffic. */
 export const trafficSetup: Setup = {
   seed: 1,
   epochMicros: 0,
@@ -96,7 +96,7 @@ export const trafficSetup: Setup = {
   strict: true,
 }
 
-/** What kube-proxy and the network's agent would have set on machine `index`. */
+/** Sets the rules and routes that kube-proxy and the network agent would set on machine `index`. */
 export function connect(context: Context, index: number, endpoints: readonly string[]): void {
   setRoutes(
     context,
@@ -109,7 +109,7 @@ export function connect(context: Context, index: number, endpoints: readonly str
   setTables(context, rulesFor(endpoints))
 }
 
-/** As kube-proxy would write it, for a Service 10.96.0.7:80 with NodePort 30080, and one for the DNS on node-1. */
+/** kube-proxy's rules for a Service at 10.96.0.7:80 with NodePort 30080, and for a DNS Service backed by node-1. */
 function rulesFor(endpoints: readonly string[]): { readonly nat: Chains; readonly filter: Chains } {
   const jumps: readonly Rule[] = endpoints.map((_, i) => ({
     match: i < endpoints.length - 1 ? { probability: 1 / (endpoints.length - i) } : {},
@@ -153,7 +153,7 @@ function rulesFor(endpoints: readonly string[]): { readonly nat: Chains; readonl
   })
 }
 
-/** A flow to the Service, unless it is said otherwise. */
+/** Starts a traffic flow, by default to the Service. */
 export const start = (rest: Partial<FlowSpec> = {}): TrafficInput => ({
   type: "traffic/start",
   id: "f",

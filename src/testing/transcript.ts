@@ -14,18 +14,13 @@ import { admin, answersOf, requestOf, scriptedClient } from "./apiserver.ts"
 import { sayWorkload } from "./workload-words.ts"
 
 /**
- * A cluster that is told what to do in lines that a person reads, and tells what was written, and by whom:
- *
- *     run 30s
- *     hang node-2
- *     ----
- *     31.0  kubelet:node-2   patch nodes/status node-2: ready True
- *
- * Times are whole tenths of a second, within which lines are told by who wrote them, and Events last: so a transcript changes when
- * the behaviour does, and not with every microsecond. The control plane is run by init, so that what is told is what the parts do.
- *
- * Lines: `run 30s` (or ms, m); `crash|hang|resume|restart HOST`; `kill|stop|start|hang|resume PROCESS on HOST`; `cut HOST`,
- * `heal HOST`; `GET|POST|PUT|PATCH|DELETE PATH JSON` as an administrator.
+ * Runs a readable script on a cluster, and returns a transcript of the API writes and their authors, with lines such as
+ * `31.0 kubelet:node-2 patch nodes/status node-2: ready True`.
+ * Times are rounded down to tenths of a second. Within each, lines are sorted by author, with Events last, so a
+ * transcript changes only when the behaviour does. The control plane runs under init, so that the transcript shows only
+ * what its components do.
+ * Lines: `run 30s` (or ms, m); `crash|hang|resume|restart HOST`; `kill|stop|start|hang|resume PROCESS on HOST`; `cut
+ * HOST`, `heal HOST`; `GET|POST|PUT|PATCH|DELETE PATH JSON` as an administrator.
  */
 export class ClusterScript {
   readonly world: World
@@ -37,7 +32,7 @@ export class ClusterScript {
   readonly #read = new Map<HostId, number>()
   #asked = 0
 
-  /** `hide` leaves lines out of what is told; renewals of Leases always are. */
+  /** `hide` leaves matching lines out of the transcript. Lease renewals are always left out. */
   constructor(
     topology: Partial<Topology> = {},
     options: {
@@ -61,7 +56,7 @@ export class ClusterScript {
     this.world = new World(this.#setup)
   }
 
-  /** Does what the lines say; gives what was told meanwhile. */
+  /** Executes the script and returns its transcript. */
   play(script: string): string {
     const from = this.#lines.length
     for (const line of script.split("\n").map((text) => text.trim())) if (line !== "") this.#obey(line)
@@ -72,13 +67,13 @@ export class ClusterScript {
       .join("\n")
   }
 
-  /** The object of that key ("nodes/node-1") as the store has it. */
+  /** The object with that key ("nodes/node-1"), as stored in etcd. */
   object(key: string): JsonObject | undefined {
     const [kernel] = this.world.kernels
     return kernel && objectAt(kernel, key)
   }
 
-  /** A process's memory. */
+  /** A process's state. */
   state<S extends State>(host: string, process: string): S {
     const actor = this.world.kernels[0]?.hosts[this.#host(host) - 1]?.actors.find((each) => each?.name === process)
     assert(actor, `there is no ${process} on ${host}`)
@@ -90,7 +85,7 @@ export class ClusterScript {
     return actor !== undefined && actor.condition !== "ended"
   }
 
-  /** Answers to requests so far, oldest first. */
+  /** The responses to requests so far, oldest first. */
   get responses(): readonly HttpResponse[] {
     return answersOf(this.world, this.#host(somebody.name))
   }
@@ -151,7 +146,7 @@ export class ClusterScript {
       const audit = (server?.state as { readonly audit?: Audit } | undefined)?.audit
       if (!audit) return
       const read = this.#read.get((index + 1) as HostId) ?? 0
-      // A server that was started again counts from one.
+      // A restarted server counts from one again.
       const seen = read > audit.total ? 0 : read
       entries.push(...audit.entries.values(seen + 1))
       this.#read.set((index + 1) as HostId, audit.total)
@@ -189,7 +184,7 @@ const somebody: HostSpec = {
   bootMicros: seconds(1),
 }
 
-/** Another host that runs a part of the control plane. */
+/** An additional host that runs one control plane component. */
 function spareOf(setup: Setup, program: string): HostSpec {
   const plane = setup.hosts[0]
   const unit = plane?.units.find(({ name }) => name === program)
@@ -219,7 +214,7 @@ const shortUser = (user: string): string =>
 const text = (value: Json | undefined): string =>
   typeof value === "string" ? value : value === undefined || value === null ? "" : JSON.stringify(value)
 
-/** What a change says; undefined for a Lease that was only renewed. */
+/** Describes a change; undefined for a Lease that was only renewed. */
 function sayChange({ key, object, before }: ObjectChange): string | undefined {
   if (!object) return ""
   if (key.startsWith("leases/")) {

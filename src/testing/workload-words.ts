@@ -1,6 +1,6 @@
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
 
-/** What changed of a workload, a Pod or a namespace: sizes, counts, conditions, owners, revision, and whether it goes. */
+/** Describes the changes to a workload, Pod or namespace: replica counts, conditions, owners, revision and deletion. */
 export function sayWorkload(now: JsonObject, before: JsonObject | undefined): string {
   const [old, present] = [before ? factsOf(before) : {}, factsOf(now)]
   const names = [...new Set([...Object.keys(present), ...Object.keys(old)])]

@@ -2,7 +2,10 @@ import type { Json, JsonObject } from "../base/json.ts"
 import { objectsOf } from "../cluster/observe.ts"
 import { ClusterScript } from "./transcript.ts"
 
-/** A control plane without scheduler and kubelets, in which the test is the kubelet: it binds Pods, has them run and end. */
+/**
+ * A control plane without scheduler or kubelets. The test takes their role: it binds Pods, and marks them as running or
+ * ended.
+ */
 export class Workloads extends ClusterScript {
   constructor(options: { readonly hide?: RegExp; readonly nodes?: boolean } = {}) {
     const hide = new RegExp(
@@ -32,7 +35,10 @@ export class Workloads extends ClusterScript {
     return this.play(`PATCH ${path} ${JSON.stringify(body)}\nrun 1s`)
   }
 
-  /** Has Pods run and be ready, those that were not bound before on `node`; gives what the controllers did then. */
+  /**
+   * Marks Pods as running and ready, first binding unbound ones to `node`. Returns the transcript of what the
+   * controllers did.
+   */
   ready(node = "node-1", names = this.pods): string {
     const unbound = this.all("Pod").filter(
       (pod) => names.includes(nameOf(pod)) && (pod["spec"] as JsonObject)["nodeName"] === undefined,
@@ -51,7 +57,7 @@ export class Workloads extends ClusterScript {
     return this.play([...bound, "run 200ms", ...reports, "run 1s"].join("\n"))
   }
 
-  /** Ends the Pods that are on their way out. */
+  /** Force-deletes the terminating Pods. */
   reap(): string {
     const going = this.all("Pod").filter((pod) => (pod["metadata"] as JsonObject)["deletionTimestamp"] !== undefined)
     return this.play(
@@ -62,7 +68,7 @@ export class Workloads extends ClusterScript {
     )
   }
 
-  /** The script's lines without times and generated names: what happened, in order. */
+  /** A transcript without times and generated names. */
   static plain(told: string): string {
     return told
       .replaceAll(/^ *[\d.]+ +/gm, "")

@@ -5,7 +5,7 @@ import type { Event } from "../../sim/types.ts"
 import type { Bench } from "../bench.ts"
 import { bootedWorld, bytesInUse, kindOf, timed } from "../clusters.ts"
 
-/** What an idle cluster must still do for its figure to count, per simulated second. */
+/** The background activity that an idle cluster must keep up for the measurement to be valid. */
 interface Duties {
   nodeLeases: number
   leaderLeases: number
@@ -14,7 +14,7 @@ interface Duties {
   bookmarks: number
 }
 
-/** How often each must be seen in a second at the least. */
+/** The minimum rate of each activity, per simulated second. */
 const least: Duties = {
   nodeLeases: 3 / 10.5,
   leaderLeases: 2 / 2.1,
@@ -93,7 +93,8 @@ function idleNodes(nodes: number, more: Pick<Bench, "speedup" | "long">): Bench 
     run() {
       const before = bytesInUse()
       const world = bootedWorld(nodes)
-      // Until every Node has its addresses, its annotation and no taint: three writes each, of controllers that may write 20 times a second.
+      // Wait until every Node has its addresses, its annotation and no taint. That takes three writes per Node, from
+      // controllers limited to 20 writes per second.
       world.run((world.now + seconds(30 + nodes * 0.15)) as Micros)
       const cold = (span * 1000) / timed(() => world.run((world.now + seconds(span)) as Micros))
       const value = (span * 1000) / timed(() => world.run((world.now + seconds(span)) as Micros))

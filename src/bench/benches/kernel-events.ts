@@ -34,7 +34,7 @@ const hosts: readonly HostSpec[] = Array.from({ length: 16 }, (_, i) => ({
   bootMicros: seconds(1),
 }))
 
-/** What the page's shards do with each event. */
+/** An observer that logs each event's cause, as the page's shards do. */
 function logging(): Observer {
   const causes = new Causes()
   return { sent: (event, now, sender) => causes.sent(event, now, sender?.slot ?? 0, sender?.name ?? "") }
@@ -50,7 +50,7 @@ function eventsPerSecond(observer?: Observer): number {
   return Math.round((count / millis) * 1000)
 }
 
-/** Timers of sixteen actors, as fast as they go: queue, order, hash and dispatch. */
+/** Runs the timers of sixteen actors at full speed, to measure queueing, ordering, hashing and dispatch. */
 export const kernelEvents: Bench = {
   id: "kernel-events",
   title: "Kernel, raw events",

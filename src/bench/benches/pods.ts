@@ -6,7 +6,7 @@ import { Site } from "../site.ts"
 import { countWork } from "../work.ts"
 
 const image = "nginx:1.27"
-/** Ten nodes that hold a thousand Pods; requests are sent as fast as they are made. */
+/** Ten nodes that fit a thousand Pods, without client rate limits. */
 const roomy = { nodes: 10, nodeSize: { ...defaultTopology.nodeSize, pods: 250 }, clientLimits: false }
 
 const tenPods: Bench = {
@@ -23,7 +23,7 @@ const tenPods: Bench = {
   },
 }
 
-/** Applied to Ready, twice: the first run is cold. */
+/** Measures the time from apply to Ready twice. The first run is cold. */
 function toReady(count: number): {
   readonly cold: number
   readonly warm: number
@@ -97,7 +97,7 @@ const largeService: Bench = {
       const { cpu } = site.line(exposed ? `${create}; kubectl expose deployment web --port=80` : create)
       return cpu + site.untilReady(replicas, image) + site.run(5)
     }
-    // Compiles the code of both runs.
+    // Warms up the JIT for both runs.
     cpuOf(100, true)
     const [alone, exposed] = [cpuOf(1_000, false), cpuOf(1_000, true)]
     return { value: exposed / alone, beside: { "CPU s with": exposed, "CPU s without": alone } }
@@ -123,7 +123,7 @@ const workPerPod: Bench = {
   },
 }
 
-/** Ten Pods a node, at rest: what a simulated second costs grows with their number. */
+/** Ten idle Pods per node. The cost of a simulated second grows with their number. */
 function settledPods(id: string, nodes: number, more: Pick<Bench, "aim" | "long">): Bench {
   const pods = 10 * nodes
   return {

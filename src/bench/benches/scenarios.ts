@@ -6,7 +6,10 @@ import type { Bench } from "../bench.ts"
 const folder = new URL("../../../lessons/scenarios/", import.meta.url)
 const textOf = (name: string): string => readFileSync(new URL(name, folder), "utf8")
 
-/** A release that waits for an image that is not there for five minutes, with users: nobody mends it, so it lasts its whole time. */
+/**
+ * A rollout that waits five minutes for a missing image, under traffic. Nothing fixes it, so the scenario runs for its
+ * full duration.
+ */
 export const scenarios: Bench = {
   id: "scenarios",
   title: "Five-minute scenarios on 1 + 3, headless, the booted world shared",
@@ -25,7 +28,7 @@ export const scenarios: Bench = {
     }
     const cold = play(1, 2)
     const firstTwenty = play(10, 20)
-    // V8 goes on compiling what is played most for some fifty plays.
+    // V8 keeps optimizing hot code for about fifty runs.
     play(30, 30)
     return { value: play(60, 20), beside: { cold, "first twenty": firstTwenty } }
   },

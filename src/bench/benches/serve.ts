@@ -10,7 +10,10 @@ const seconds = 3
 const rounds = 2
 const listed = 1_000
 
-/** The same work, turn by turn, for `orrery serve` and for the reference where it is built: the better of two rounds each, so that neither pays for the other's warming up. */
+/**
+ * Runs the same load in turn against `orrery serve` and, if it is built, the reference. Takes the better of two rounds
+ * each, so that neither is affected by the other's warm-up.
+ */
 async function measure(): Promise<{ readonly own: Figures; readonly reference: Figures | undefined }> {
   const [own, reference] = [await startOrrery(clients), await startReference(clients)]
   try {
@@ -41,7 +44,7 @@ const works: Readonly<Record<Figure, (server: Running) => Promise<unknown>>> = {
   create: (server) => ask(server, "POST", pods("made"), podNamed(`web-${made++}`)),
 }
 
-/** A namespace of Pods that are there, and one for more. */
+/** Creates a namespace filled with Pods to read, and an empty one to create Pods in. */
 async function fill(server: Running): Promise<void> {
   for (const namespace of ["listed", "made"]) {
     await ask(server, "POST", "/api/v1/namespaces", { metadata: { name: namespace } })
@@ -71,7 +74,7 @@ function bench(figure: Figure, title: string): Bench {
   }
 }
 
-/** Requests a second of `orrery serve`; not slower than the real one beside it, where that is built. */
+/** The request throughput of `orrery serve`. The target is that of the real kube-apiserver, if it is built. */
 export const serve: readonly Bench[] = [
   bench("get", "serve: get a Pod, 20 clients"),
   bench("list", "serve: list 1,000 Pods, 20 clients"),

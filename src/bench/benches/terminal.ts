@@ -5,7 +5,9 @@ import { firstHeartbeat, withPage } from "./page.ts"
 
 const typed = "kubectl get pods --all-namespaces -o wide "
 
-/** Milliseconds from each key to the picture in which its letter stands: the browser paints what the screen's rows hold by then. */
+/**
+ * The milliseconds from each key press until its character is in the terminal's rows, which the browser then paints.
+ */
 async function keysOf(page: Page, text: string): Promise<readonly number[]> {
   await page.evaluate(() => {
     const millis: number[] = []
@@ -19,7 +21,7 @@ async function keysOf(page: Page, text: string): Promise<readonly number[]> {
     }).observe(rows, { childList: true, characterData: true, subtree: true })
     Object.assign(window, { millis })
   })
-  // As a quick typist.
+  // The pace of a fast typist.
   await page.keyboard.type(text, { delay: 60 })
   return page.evaluate(() => (window as unknown as { readonly millis: readonly number[] }).millis)
 }

@@ -11,7 +11,7 @@ import type { Moment } from "../../sim/world.ts"
 import type { Bench, Measurement } from "../bench.ts"
 import { bootedWorld, bytesInUse, cpuOf, median, timed } from "../clusters.ts"
 
-/** Ten nodes that hold a thousand Pods; requests are sent as fast as they are made. */
+/** Ten nodes that fit a thousand Pods, without client rate limits. */
 const roomy: Topology = {
   ...defaultTopology,
   nodes: 10,
@@ -69,10 +69,10 @@ spec:
     spec: {containers: [{name: nginx, image: 'nginx:1.27'}]}
 `
 
-/** A session: a Deployment comes, is made smaller and larger again, and a node crashes. */
+/** A session in which a Deployment is created, scaled down and up again, and a node crashes. */
 async function sessionOf(topology: Topology, replicas: number, until: Micros, remembers = true): Promise<Chronicle> {
   const chronicle = await openChronicle(topology, 1)
-  // The log of causes is bounded by itself, and grows until then.
+  // The log of causes has its own size limit, and grows until it reaches it.
   if (!remembers) chronicle.local.kernel.observer = undefined
   const fewer = Math.floor(replicas * 0.9)
   for (const [at, count] of [
@@ -146,7 +146,10 @@ const fork: Bench = {
   },
 }
 
-/** What the moments of a session hold: what the heap is smaller by when they are let go and the world as it stands is not. */
+/**
+ * The memory that a session's checkpoints retain: how much the heap shrinks when they are released while the current
+ * world is kept.
+ */
 async function keptAfter(
   until: Micros,
 ): Promise<{ readonly bytes: number; readonly moments: number; readonly alone: number }> {
@@ -155,7 +158,7 @@ async function keptAfter(
     return { kernel: chronicle.local.kernel, held: bytesInUse(), moments: chronicle.kept }
   })()
   const alone = bytesInUse()
-  // The world is still there, or the figure would be that of both.
+  // Keeps the world alive. Otherwise its memory would be counted too.
   if (kernel.now < until) throw new Error("the world is not where it was run to")
   return { bytes: held - alone, moments, alone }
 }
@@ -198,7 +201,7 @@ const longRun: Bench = {
   },
 }
 
-/** Ten minutes of somebody who learns: manifests of their own, commands, and faults. */
+/** Ten minutes of a typical learner's actions: manifests, commands and faults. */
 const deeds: readonly (readonly [line: string, stdin?: string] | { readonly host: number; readonly type: string })[] = [
   ["kubectl apply -f -", web(3)],
   ["kubectl get pods"],

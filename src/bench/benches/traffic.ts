@@ -14,7 +14,7 @@ import { bytesInUse, timed } from "../clusters.ts"
 const pods = 10
 const addressOf = (index: number): string => `10.244.${index}.2`
 
-/** A Pod that answers at once, and whose machine has the address of its node. */
+/** A Pod that responds immediately. Its machine has the address of its node. */
 const server: Program<Record<string, never>> = {
   name: "server",
   start(context, config) {
@@ -34,7 +34,7 @@ const server: Program<Record<string, never>> = {
   },
 }
 
-/** Writes the rules and routes of the machine that the traffic comes from, as kube-proxy and the network's agent do. */
+/** Writes the rules and routes on the traffic's source machine, as kube-proxy and the network agent would. */
 const rules: Program<Record<string, never>> = {
   name: "rules",
   start(context) {
@@ -92,7 +92,7 @@ const host = (name: string, address: string, units: readonly Unit[]): HostSpec =
   bootMicros: seconds(5),
 })
 
-/** Ten Pods on ten machines, and one from which so many requests a second come. */
+/** Ten Pods on ten machines, and one more machine that sends `rate` requests per second. */
 function worldWith(rate: number): World {
   const nodes = Array.from({ length: pods }, (_, i) =>
     host(`node-${i + 1}`, `10.0.16.${i + 1}`, [unit("server", addressOf(i + 1))]),
@@ -121,7 +121,7 @@ function worldWith(rate: number): World {
 
 const stateOf = (world: World): TrafficState => world.kernels[0]?.hosts[pods]?.actors[2]?.state as TrafficState
 
-/** Simulated seconds a second of the wall, in a world whose traffic runs. */
+/** Simulated seconds per wall-clock second while traffic runs. */
 function speedAt(
   rate: number,
   span: number,

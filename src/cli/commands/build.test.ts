@@ -2,7 +2,7 @@ import { fileURLToPath } from "node:url"
 import { expect, test, vi } from "vitest"
 import { buildCommand } from "./build.ts"
 
-test("a build is refused where its path is none, or where it would take the place of the sources", async () => {
+test("rejects an invalid base path, and an output directory that contains the sources", async () => {
   const said = vi.spyOn(console, "error").mockImplementation(() => undefined)
   for (const words of [
     ["--base", "docs"],

@@ -3,7 +3,7 @@ import { decodeText } from "../../base/decode-text.ts"
 import { runKubectl } from "../kubectl/run.ts"
 import type { Command } from "../command.ts"
 
-/** `orrery kubectl`: the kubectl of the page's terminal, against any server. */
+/** `orrery kubectl`: runs the kubectl of the page's terminal against any server. */
 export const kubectlCommand: Command = {
   name: "kubectl",
   summary: "Run the built-in kubectl against any API server",

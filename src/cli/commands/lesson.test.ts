@@ -11,7 +11,7 @@ import { lessonCommand } from "./lesson.ts"
 
 const lessons = fileURLToPath(new URL("../../../lessons", import.meta.url))
 
-test("a fault or a stroke of a learner's way has its effect, or is complained of", () => {
+test("applies a fault or machine action in a learner script, or reports why it cannot", () => {
   const files = filesIn(join(lessons, "template"))
   const lesson = readLesson(files)
   if ("problems" in lesson) throw new Error(JSON.stringify(lesson.problems))
@@ -28,7 +28,7 @@ test("a fault or a stroke of a learner's way has its effect, or is complained of
   ])
 })
 
-test("a new lesson lies where it is wanted, and what is wrong with its files is told by line and field before anything is played", async () => {
+test("creates a lesson in the given directory, and reports invalid files by line and field before running anything", async () => {
   const said: string[] = []
   const hear = [vi.spyOn(console, "log"), vi.spyOn(console, "error")].map((spy) =>
     spy.mockImplementation((line: string) => void said.push(line)),

@@ -36,7 +36,7 @@ async function replayed(saved: unknown): Promise<number> {
   return replayCommand.run([file])
 }
 
-it("says whether a recording leads to the history that was saved with it", async () => {
+it("reports whether a recording replays to its saved hash", async () => {
   const world = replay(recording, now)
   const hash = "error" in world ? world.error : world.hash()
   expect(await replayed({ recording, now, hash })).toBe(0)
@@ -45,7 +45,7 @@ it("says whether a recording leads to the history that was saved with it", async
   expect(said).toHaveBeenLastCalledWith(expect.stringContaining(`another history: recorded was ${hash}`))
 })
 
-it("takes a link for a file, and says where another engine tells the same history", async () => {
+it("accepts a link instead of a file, and reports when another engine gives the same history", async () => {
   const world = replay(recording, now)
   const hash = "error" in world ? world.error : world.hash()
   const branch = { id: 1, name: "main", forkedAt: micros(0), shared: 0, inputs: recording.inputs, end: now }
@@ -80,7 +80,7 @@ it.each([
   ["no JSON", "{", "is not JSON"],
   ["no recording", {}, "is not a recording"],
   ["another version", { recording: { version: 3 } }, "recording.version: is 3; this release reads versions 1 and 2"],
-  ["a topology that can't be", { recording: { ...recording, topology: { nodes: -1 } }, now }, "topology.nodes"],
+  ["an invalid topology", { recording: { ...recording, topology: { nodes: -1 } }, now }, "topology.nodes"],
   [
     "an input for a host that is not there",
     { recording: { ...recording, inputs: [{ ...crash, to: actorId(99 as HostId, 0) }] }, now },
@@ -91,7 +91,7 @@ it.each([
     { recording: { ...recording, inputs: [{ ...crash, to: 0 }] }, now },
     "recording.inputs[0].to: is not a valid target for host/crash",
   ],
-])("complains of %s", async (_, saved, problem) => {
+])("rejects %s", async (_, saved, problem) => {
   expect(await replayed(saved)).toBe(2)
   expect(complained).toHaveBeenLastCalledWith(expect.stringContaining(problem))
 })

@@ -47,7 +47,7 @@ function report({ recording, hash: recordedHash, outcomes }: Recorded, world: Wo
   )
 }
 
-/** The world of a recording; an assertion of ours may stop it. */
+/** Replays a recording. A failed engine assertion becomes an error. */
 function run({ recording, now }: Recorded): ReturnType<typeof replay> {
   try {
     return replay(recording, now)

@@ -15,7 +15,7 @@ const orrery = fileURLToPath(new URL("../orrery.js", import.meta.url))
 const root = fileURLToPath(new URL("../../..", import.meta.url))
 const kubeconfig = join(folder, "kubeconfig")
 
-/** `orrery serve` as a process of its own. */
+/** Starts `orrery serve` in a child process. */
 function start(
   words: readonly string[],
   [program, ...before]: readonly [string, ...string[]] = [process.execPath, orrery],
@@ -86,7 +86,7 @@ it("accepts only the token in its kubeconfig with --token random", async () => {
   }
 })
 
-it("says that its port is taken", async () => {
+it("reports that its port is in use", async () => {
   const other = createServer()
   await new Promise<void>((resolve) => other.listen(0, "127.0.0.1", resolve))
   const { port } = other.address() as AddressInfo
@@ -129,20 +129,20 @@ it.each([
   )
 })
 
-it("says what its flags do", async () => {
+it("documents its flags in --help", async () => {
   const { said, ended } = start(["--help"])
   expect(await ended).toBe(0)
   expect(said()).toMatch(/Usage: orrery serve[^]*--without PARTS +Leave out some of scheduler,/)
 })
 
-it("names the folder that its kubeconfig lacks", async () => {
+it("reports that the kubeconfig's directory does not exist", async () => {
   expect(await serveCommand.run(["--kubeconfig", join(folder, "none", "kubeconfig")])).toBe(2)
   expect(complained).toHaveBeenCalledExactlyOnceWith(
     `orrery serve: cannot write the kubeconfig: the directory ${join(folder, "none")} does not exist`,
   )
 })
 
-it("writes over no kubeconfig but its own", async () => {
+it("overwrites only a kubeconfig that it wrote itself", async () => {
   const file = join(folder, "mine")
   writeFileSync(file, "apiVersion: v1\n")
   expect(await serveCommand.run(["--kubeconfig", file])).toBe(2)

@@ -18,7 +18,7 @@ interface Asked {
   readonly uiPort: number | undefined
 }
 
-/** `orrery serve`: runs a cluster and answers kubectl over HTTPS until it is interrupted (exit code 130) or told to end (0). */
+/** `orrery serve`: runs a cluster and serves its API over HTTPS until SIGINT (exit code 130) or SIGTERM (0). */
 export const serveCommand: Command = {
   name: "serve",
   summary: "Run a cluster for kubectl and other API clients",

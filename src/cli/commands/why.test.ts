@@ -30,7 +30,7 @@ const recording: Recording = {
 const file = join(folder, "saved.json")
 writeFileSync(file, JSON.stringify({ recording, now: seconds(100) }))
 
-it("tells the story of a recording down to what the learner did, with times of day", async () => {
+it("traces a condition back to the learner's action, with times of day", async () => {
   expect(await whyCommand.run([file, "nodes/node-1", "--condition", "Ready"])).toBe(0)
   const [text] = said.mock.calls[0] as [string]
   expect(text).toMatch(
@@ -39,13 +39,10 @@ it("tells the story of a recording down to what the learner did, with times of d
   expect(text).toMatch(/\n {2}12:00:30\.000 {2}You crashed the machine node-1\./)
 })
 
-it.each([["12:00:25"], ["+25s"]])(
-  "tells it as of an earlier moment, at which nothing had happened yet (--at %s)",
-  async (at) => {
-    expect(await whyCommand.run([file, "nodes/node-1", "--condition=Ready", `--at=${at}`])).toBe(0)
-    expect(said.mock.calls[0]?.[0]).toMatch(/Ready condition of node-1 is True/)
-  },
-)
+it.each([["12:00:25"], ["+25s"]])("explains the state at an earlier time, before the fault (--at %s)", async (at) => {
+  expect(await whyCommand.run([file, "nodes/node-1", "--condition=Ready", `--at=${at}`])).toBe(0)
+  expect(said.mock.calls[0]?.[0]).toMatch(/Ready condition of node-1 is True/)
+})
 
 it.each([
   [[file], 2, /give a link or file and a subject/],
@@ -53,7 +50,7 @@ it.each([
   [[file, "nodes/node-1", "--because"], 2, /does not know --because/],
   [[`${file}x`, "nodes/node-1"], 2, /no such file/],
   [[file, "nodes/nobody"], 1, /no history found for nodes\/nobody/],
-])("complains in words (%j)", async (words, code, words2) => {
+])("reports a readable error for %j", async (words, code, words2) => {
   expect(await whyCommand.run(words)).toBe(code)
   expect(complained.mock.calls[0]?.[0]).toMatch(words2)
 })

@@ -10,7 +10,10 @@ import { storyOf } from "../../why/story.ts"
 import type { Command } from "../command.ts"
 import { nameOfSource, readRecorded, type Recorded } from "../recorded.ts"
 
-/** `orrery why LINK|FILE SUBJECT`: tells why something is as it is at the end of a recording, or at a moment of it. Exit code 1 where nothing is known of it. */
+/**
+ * `orrery why LINK|FILE SUBJECT`: explains an object's state at the end of a recording, or at a given time. Exits with
+ * 1 if the object has no history.
+ */
 export const whyCommand: Command = {
   name: "why",
   summary: "Explain how an object in a recording reached its state",
@@ -62,7 +65,7 @@ function wantedOf(words: readonly string[]): Wanted | string {
   return { source, subject, condition: flags.get("--condition"), at: flags.get("--at") }
 }
 
-/** The moment of model time that is meant; undefined where it is none of the recording. */
+/** Parses `--at` into simulated time; undefined if it is invalid or outside the recording. */
 function momentOf(text: string, { now, recording: { epochMicros } }: Recorded): Micros | undefined {
   const since = /^\+(\d+(?:\.\d+)?)s$/.exec(text)?.[1]
   const at = since === undefined ? timeOfDay(text, epochMicros) : Math.round(Number(since) * 1e6)
@@ -71,7 +74,7 @@ function momentOf(text: string, { now, recording: { epochMicros } }: Recorded): 
 
 const dayMicros = 86_400_000_000
 
-/** The first such time of day after the beginning. */
+/** The first occurrence of this time of day after the start. */
 function timeOfDay(text: string, epochMicros: number): number | undefined {
   const [, hours = "", minutes = "", seconds = ""] = /^(\d\d):(\d\d):(\d\d(?:\.\d+)?)$/.exec(text) ?? []
   if (hours === "") return undefined

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os"
 import { basename, join } from "node:path"
 import { decodeText } from "../../base/decode-text.ts"
 
-/** Opens the text in the user's editor; gives it as it was saved, or null where no editor could be run. */
+/** Opens the text in the user's editor. Returns the saved text, or null if no editor could be run. */
 export async function edit(
   variables: Readonly<Record<string, string | undefined>>,
   name: string,

@@ -4,7 +4,7 @@ import { dirname, resolve } from "node:path"
 import { decodeText, readText } from "../../base/decode-text.ts"
 import type { FileContent, FileProblem } from "../../command-kit/asks.ts"
 
-/** The text of a file, or why it can't be had. */
+/** A file's text, or the error. */
 export const readFileAt = (folder: string, path: string): string | FileProblem =>
   attempt(() => decodeText(readFileSync(resolve(folder, path))))
 
@@ -15,7 +15,7 @@ export const readExactFileAt = (folder: string, path: string): FileContent | Fil
     return isUtf8(bytes) ? bytes.toString("utf8") : { base64: bytes.toString("base64") }
   })
 
-/** What stands at an address, in the words of Go's client where it can't be had. */
+/** Downloads a URL. Errors are worded as in Go's HTTP client. */
 export async function readUrl(url: string): Promise<string | FileProblem> {
   try {
     const answer = await fetch(url)
@@ -28,7 +28,7 @@ export async function readUrl(url: string): Promise<string | FileProblem> {
   }
 }
 
-/** The names in a folder in order, those of folders with a slash behind. */
+/** A folder's entries, sorted. Subfolders have a trailing slash. */
 export function readFolderAt(folder: string, path: string): readonly string[] | FileProblem {
   return attempt(() =>
     readdirSync(resolve(folder, path), { withFileTypes: true })
@@ -37,7 +37,7 @@ export function readFolderAt(folder: string, path: string): readonly string[] | 
   )
 }
 
-/** Writes a file, and the folders above it; for its owner alone, as it may hold tokens. */
+/** Writes a file, creating its parent folders. Only the owner can read it, because it may contain tokens. */
 export function keepFile(folder: string, path: string, text: string): null | FileProblem {
   return attempt(() => {
     const full = resolve(folder, path)

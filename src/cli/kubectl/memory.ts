@@ -6,13 +6,13 @@ import { homeDirectory } from "./home.ts"
 
 type Variables = Readonly<Record<string, string | undefined>>
 
-/** Beside the real one's cache, and apart from it. */
+/** A separate subfolder of the real kubectl's cache directory. */
 const folderOf = (variables: Variables): string =>
   join(variables["KUBECACHEDIR"] ?? join(homeDirectory(variables), ".kube", "cache"), "orrery")
 const pathOf = (variables: Variables, key: string): string =>
   join(folderOf(variables), `${createHash("sha256").update(key).digest("hex")}.json`)
 
-/** What an earlier command has left under that key, or null. */
+/** The value that an earlier command cached under the key, or null. */
 export function recall(variables: Variables, key: string): Json {
   try {
     return JSON.parse(readFileSync(pathOf(variables, key), "utf8")) as Json
@@ -21,7 +21,7 @@ export function recall(variables: Variables, key: string): Json {
   }
 }
 
-/** Leaves something for later commands; where that can't be, they do without. */
+/** Caches a value for later commands, on a best-effort basis. */
 export function remember(variables: Variables, key: string, value: Json): null {
   try {
     mkdirSync(folderOf(variables), { recursive: true })
@@ -29,7 +29,7 @@ export function remember(variables: Variables, key: string, value: Json): null {
     writeFileSync(draft, JSON.stringify(value))
     renameSync(draft, pathOf(variables, key))
   } catch {
-    // A cache that can't be written is none.
+    // Commands also work without the cache.
   }
   return null
 }

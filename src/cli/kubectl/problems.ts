@@ -1,6 +1,6 @@
 import type { NetError } from "../../net/sockets.ts"
 
-/** Why a request had no answer, in the words of a Go client. */
+/** Converts a network error to the message that a Go client would give. */
 export function problemOf(error: unknown, server: string): NetError {
   const { code = "", message } = error as NodeJS.ErrnoException
   if (!URL.canParse(server)) return { code: "closed", message: `parse "${server}": invalid URL` }

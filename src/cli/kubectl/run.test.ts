@@ -24,7 +24,7 @@ const web = {
   data: { a: "b" },
 }
 
-/** Answers as a server of ConfigMaps, compressed where that is asked for. */
+/** A mock API server for ConfigMaps, with gzip-compressed responses. */
 function serve(request: IncomingMessage, response: ServerResponse): void {
   let body = ""
   request.on("data", (piece: Buffer) => (body += piece.toString()))
@@ -57,7 +57,7 @@ function serve(request: IncomingMessage, response: ServerResponse): void {
   })
 }
 
-/** Runs a command in the folder; what it said and its exit code. */
+/** Runs a command in the test folder. Returns its output and exit code. */
 async function run(words: string, stdin = "", variables: Readonly<Record<string, string>> = {}): Promise<string> {
   let said = ""
   const put = (text: string): void => void (said += text)
@@ -92,7 +92,7 @@ describe("kubectl over real connections", () => {
     rmSync(folder, { recursive: true, force: true })
   })
 
-  test("sends no token over http, reads what is compressed, and prints what kubectl prints", async () => {
+  test("sends no token over HTTP, reads compressed responses, and prints what kubectl prints", async () => {
     expect(await run("get cm web -o name --kubeconfig config")).toBe("configmap/web\nexit 0")
     expect(seen.at(-1)).toMatchObject({
       method: "GET",
@@ -165,7 +165,7 @@ describe("kubectl over real connections", () => {
     expect(await run("config view --flatten --kubeconfig team/config")).toContain("certificate-authority-data: UEVN")
   })
 
-  test("reads manifests from the web, and says why one can't be had", async () => {
+  test("reads manifests from URLs, and reports a failed download", async () => {
     const { port } = server.address() as AddressInfo
     expect(await run(`create -f http://127.0.0.1:${port}/web.json --kubeconfig config`)).toBe(
       "configmap/web created\nexit 0",
@@ -175,15 +175,15 @@ describe("kubectl over real connections", () => {
     )
   })
 
-  test("ends a watch that goes on with something else than events", async () => {
+  test("ends a watch whose stream contains something other than events", async () => {
     expect(await run("get cm web -o name -w --kubeconfig config")).toBe("configmap/web\nconfigmap/new\nexit 0")
   })
 
-  test("says that an address is none", async () => {
+  test("reports an invalid server URL", async () => {
     expect(await run("get cm web -s http://[")).toMatch(/parse "http:\/\/\[": invalid URL\nexit 1$/)
   })
 
-  test("says that nobody answers", async () => {
+  test("reports an unreachable server", async () => {
     expect(await run("get cm web -s http://127.0.0.1:1")).toBe(
       "The connection to the server 127.0.0.1:1 was refused - did you specify the right host or port?\nexit 1",
     )

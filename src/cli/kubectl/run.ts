@@ -10,18 +10,18 @@ import { homeDirectory } from "./home.ts"
 import { recall, remember } from "./memory.ts"
 import { Transport } from "./transport.ts"
 
-/** What kubectl has of the machine that it runs on. */
+/** kubectl's access to the machine that it runs on. */
 export interface Surroundings {
   out(text: string): void
   complain(text: string): void
-  /** All that stands on standard input. */
+  /** Reads all of standard input. */
   stdin(): Promise<string>
   readonly variables: Readonly<Record<string, string | undefined>>
-  /** Where paths that are not absolute begin. */
+  /** The working directory. */
   readonly folder: string
 }
 
-/** Runs one command of kubectl with real files and a real network; gives its exit code. */
+/** Runs one kubectl command with real files and a real network. Returns its exit code. */
 export async function runKubectl(
   argv: readonly string[],
   around: Surroundings,
@@ -38,7 +38,7 @@ export async function runKubectl(
   }
 }
 
-/** Runs commands beside each other; the first that fails ends the others. */
+/** Runs commands concurrently. The first failure ends the others. */
 async function runTogether(commands: readonly (readonly string[])[], around: Surroundings): Promise<number> {
   const parts = commands.map((argv) => ({ argv, transport: new Transport() }))
   const codes = parts.map(async ({ argv, transport }) => {
@@ -49,7 +49,7 @@ async function runTogether(commands: readonly (readonly string[])[], around: Sur
   return (await Promise.all(codes)).find((code) => code !== 0) ?? 0
 }
 
-/** `-f -` and its forms. Whoever names it nowhere need not wait for it. */
+/** Whether the arguments include `-f -` or an equivalent. Other commands must not wait for standard input. */
 const readsStdin = (argv: readonly string[]): boolean =>
   argv.some((word) => /^(-|-f=?-|--(filename|env-file|from-file)=-)$/.test(word))
 
@@ -65,7 +65,7 @@ async function answerTo(ask: KubectlAsk | KernelAsk, around: Surroundings, trans
       return transport.drop()
     case "out":
       return ask.stream === "stdout" ? around.out(ask.text) : around.complain(ask.text)
-    // Who gave the documents sees it in what is printed.
+    // The result of each document is already in the printed output.
     case "document":
       return null
     case "instant":
@@ -89,7 +89,7 @@ async function answerTo(ask: KubectlAsk | KernelAsk, around: Surroundings, trans
       return await runTogether(ask.commands, around)
     case "edit":
       return await edit(around.variables, ask.name, ask.text)
-    // What goes up a stream goes over SPDY or WebSockets, which nobody here speaks: no server has joined it.
+    // Bidirectional streams need SPDY or WebSockets, which this transport does not implement, so none is ever open.
     case "upload":
     case "send":
     case "listen":

@@ -6,10 +6,10 @@ import type { Endpoint, Outcome, Request, Told } from "../../command-kit/asks.ts
 import type { HttpResponse } from "../../net/http.ts"
 import { problemOf } from "./problems.ts"
 
-/** So long a server may take to begin its answer. Upstream: none for what may wait; 32 s for discovery. */
+/** The timeout for response headers. Upstream has none for requests that may block, and 32 s for discovery. */
 const patienceMillis = 64_000
 
-/** Requests over real connections; and the one stream that a command may have open. */
+/** Sends requests over real connections, and holds the one stream that a command may have open. */
 export class Transport {
   readonly #agents = new Map<Endpoint, Agent | PlainAgent>()
   #stream: Stream | undefined
@@ -23,7 +23,10 @@ export class Transport {
     }
   }
 
-  /** Opens the stream; gives its head, or the whole answer where it was refused: as one that goes both ways is, which nobody here speaks over HTTP. */
+  /**
+   * Opens the stream and returns its headers, or the whole response if the server refuses. Bidirectional streams are
+   * always refused, because this transport does not implement them.
+   */
   async open(request: Request): Promise<Outcome> {
     const { headers } = request
     try {
@@ -132,7 +135,7 @@ function bodyOf({ headers }: IncomingMessage, bytes: Buffer): Json {
   return (headers["content-type"] ?? "").includes("json") && text !== "" ? (JSON.parse(text) as Json) : text
 }
 
-/** What a watch or a log tells, as it comes: events a line each, or text. */
+/** Buffers the items of a watch or log stream as they arrive: one JSON event per line, or text. */
 class Stream {
   readonly #sent: ClientRequest
   readonly #told: unknown[] = []
@@ -150,7 +153,7 @@ class Stream {
       try {
         for (const line of lines.filter(Boolean)) this.#told.push(isJson ? (JSON.parse(line) as unknown) : line)
       } catch {
-        // A server, or a proxy before it, that breaks off or says something else: the stream is over, as for Go's decoder.
+        // The server or a proxy sent truncated or invalid JSON. That ends the stream, as with Go's decoder.
         this.#over = true
         sent.destroy()
       }
@@ -165,7 +168,7 @@ class Stream {
 
   async next(withinMillis: number): Promise<Told> {
     if (this.#told.length === 0 && !this.#over) {
-      // A timer holds 24 days; who waits for longer asks again.
+      // setTimeout allows at most 24 days. A caller that waits longer calls again.
       await new Promise<void>((resolve) => {
         const timer = setTimeout(resolve, Math.min(withinMillis, 2 ** 31 - 1))
         this.#wake = () => {

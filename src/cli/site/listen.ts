@@ -4,7 +4,7 @@ import { isIPv6, type AddressInfo } from "node:net"
 import { networkInterfaces } from "node:os"
 import { CliError, reasonOf } from "../errors.ts"
 
-/** Where a server listens. */
+/** The address that a server listens on. */
 export interface ListenOptions {
   readonly host: string
   readonly port: number

@@ -63,13 +63,13 @@ const ours = recorded.rows.slice(0, -1)
 const but = (index: number, change: Partial<Row>): readonly Row[] =>
   ours.map((each, i) => (i === index ? { ...each, ...change } : each))
 
-describe("two stories are compared", () => {
-  test("the same story agrees, and what is not simulated does not count", () => {
+describe("comparing two traces", () => {
+  test("identical traces agree, and fields that are not simulated do not count", () => {
     const { rows, disagreements, uncounted } = compare(scenario, recorded, { marks, rows: ours })
     expect([rows, disagreements, uncounted.map(({ object }) => object)]).toEqual([6, [], ["paint"]])
   })
 
-  test("rows about what is not simulated are listed where they were recorded, and passed over where they were not", () => {
+  test("rows that are not simulated are listed if recorded, and ignored otherwise", () => {
     const { rows, disagreements, uncounted } = compare(
       scenario,
       { marks, rows: [...recorded.rows, row(67_000, "ghost")] },
@@ -80,7 +80,7 @@ describe("two stories are compared", () => {
     )
   })
 
-  test("a row too late, too early, missing, invented or by somebody else is told", () => {
+  test("reports a row that is late, early, missing, extra or from another client", () => {
     expect(problems(but(4, { t: 20_400 }))).toEqual([])
     expect(problems(but(4, { t: 20_600 }))).toEqual([`a: 600 ms after "pulled", not 50 to 550`])
     expect(problems(ours.toSpliced(4, 1))).toEqual(["a: missing here"])
@@ -91,17 +91,17 @@ describe("two stories are compared", () => {
     ])
   })
 
-  test("order counts where the recording leaves 100 ms", () => {
+  test("checks the order of rows that were recorded at least 100 ms apart", () => {
     expect(problems(but(3, { t: 20_090 }))).toEqual([])
     expect(problems(but(4, { t: 20_140 }))).toEqual(["a: comes before: 20150.0 kubelet:node-1 patch nodes b spec.size"])
   })
 
-  test("an open moment has its range", () => {
+  test("accepts a nondeterministic time within its range", () => {
     expect(problems(but(5, { t: 74_900 }))).toEqual([])
     expect(problems(but(5, { t: 59_900 }))).toEqual([`open: 39900 ms after "pulled", not 40000 to 55000`])
   })
 
-  test("a rhythm has its own phase, but keeps its pace and ends when it must", () => {
+  test("allows periodic rows any phase, but checks their interval and when they stop", () => {
     expect(problems([beat(8_000), ...ours.slice(2)])).toEqual([])
     expect(problems(ours.slice(2))).toEqual(
       Array.from({ length: 2 }, () => `node-1: 0 times here, 2 times there, before "pulled"`),
@@ -121,7 +121,7 @@ describe("on a busy machine", () => {
       fields,
     })
 
-  test("what a controller wrote of one status in a row counts by its net effect, what came later for itself", () => {
+  test("merges a controller's consecutive status writes into their net effect, and keeps later ones separate", () => {
     const told = netEffects(
       [
         account(0, "+status.ready"),
@@ -137,7 +137,7 @@ describe("on a busy machine", () => {
     ])
   })
 
-  test("a Pod is given up when the scheduler marks it, and not only when it is deleted", () => {
+  test("counts a Pod as removed when the scheduler marks it, not only when it is deleted", () => {
     const pod = (t: number, name: string, more: Partial<Row>): Row =>
       row(t, `shop/${name}`, { resource: "pods", fields: [], ...more })
     const made = ["web-#1", "web-#2"].map((name, i) =>
@@ -157,7 +157,7 @@ describe("on a busy machine", () => {
     ])
   })
 
-  test("Pods of one owner are told apart by when they came and went, and not by their numbers", () => {
+  test("matches Pods of one owner by their creation and deletion times, not by their numbers", () => {
     const pod = (t: number, name: string, verb: string): Row =>
       row(t, `shop/${name}`, { who: "kcm:replicaset-controller", verb, resource: "pods", fields: [] })
     const story = (...rows: readonly Row[]): Story => ({
@@ -180,7 +180,7 @@ describe("on a busy machine", () => {
   })
 })
 
-test("fields are told by path, conditions by what they say, seconds not at all", () => {
+test("reports changed fields by path and conditions by value, and ignores whole-second timestamps", () => {
   const node = (ready: string, at: string, taints?: readonly string[]) => ({
     metadata: { name: "node-1", resourceVersion: at },
     ...(taints ? { spec: { taints: taints.map((key) => ({ key, effect: "NoSchedule", timeAdded: at })) } } : {}),

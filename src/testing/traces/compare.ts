@@ -3,27 +3,27 @@ import { pair, type Pair } from "./pair.ts"
 import { lineOf, type Mark, type Row, type Story } from "./row.ts"
 import type { Absent, Range, Rhythm, Scenario } from "./scenario.ts"
 
-/** Wherever a recording leaves so many milliseconds between two rows, their order is the cluster's own. */
+/** Rows that were recorded at least this far apart must have the same order in the simulation. */
 const orderMillis = 100
-/** How far a delay may be from the recorded one: milliseconds, or a part of it. */
+/** The tolerance for a delay: in milliseconds, or as a fraction of the recorded delay. */
 const slackMillis = 250
 const slackPart = 0.05
 
 export interface Disagreement {
-  /** The recorded row; ours where the recording has none. */
+  /** The recorded row, or the simulated one if the recording has none. */
   readonly row: Row
   readonly problem: string
 }
 
 export interface Comparison {
-  /** Recorded rows that count, and ours that the recording does not have. */
+  /** The number of counted recorded rows, plus the simulated rows that the recording lacks. */
   readonly rows: number
   readonly disagreements: readonly Disagreement[]
-  /** Recorded rows of which nothing is simulated. */
+  /** Recorded rows that concern only things that are not simulated. */
   readonly uncounted: readonly Row[]
 }
 
-/** Compares what happened here with what was recorded. Both stories have the same marks. */
+/** Compares a simulated trace with a recorded one. Both have the same marks. */
 export function compare(scenario: Scenario, recorded: Story, played: Story): Comparison {
   const { loadMillis } = scenario
   const ours = loadMillis === undefined ? played : alignSiblings(recorded, played)
@@ -58,7 +58,7 @@ export function compare(scenario: Scenario, recorded: Story, played: Story): Com
   }
 }
 
-/** Without the fields that are not simulated, unless nothing else is left. */
+/** Removes the fields that are not simulated, unless no others would remain. */
 function withoutAbsent(row: Row, scenario: Scenario): Row {
   const fields = row.fields.filter((field) => !isAbsent(field, scenario))
   return fields.length === 0 ? row : { ...row, fields }
@@ -70,14 +70,14 @@ const isAbsent = (field: string, { absent }: Scenario): boolean => absent.some((
 const isPassedOver = (row: Row, { absent }: Scenario): boolean =>
   absent.some((each) => "rows" in each && each.rows(row))
 
-/** Why a row does not count. */
+/** The reason why a row is not counted, if any. */
 export const absenceOf = (row: Row, { absent }: Scenario): Absent | undefined =>
   absent.find((each) => ("rows" in each ? each.rows(row) : row.fields.some((field) => isCalled(field, each))))
 
-/** Events about one object may come in any order. */
+/** The key that rows are grouped by. It includes the text, because Events about one object may come in any order. */
 const placeOf = ({ resource, object, text }: Row): string => `${resource} ${object} ${text}`
 
-/** What must be the same, in the same sequence, for each object. */
+/** The content that must match, in the same sequence, within each group. */
 const contentOf = ({ who, verb, subresource, fields, text }: Row): string =>
   JSON.stringify([who, verb, subresource, fields, text])
 
@@ -128,7 +128,7 @@ function boundsOf(delay: number, range: Range | undefined, loadMillis = 0): read
   return [delay - slack, delay + slack]
 }
 
-/** Rows that the recording keeps well apart come in the same order here. */
+/** Rows that are well apart in the recording must have the same order in the simulation. */
 function judgeOrder(
   both: readonly { readonly theirs: Row; readonly own: Row }[],
   { loadMillis = 0 }: Scenario,
@@ -144,14 +144,20 @@ function judgeOrder(
   })
 }
 
-/** Kubelets of different nodes do not wait for each other; which is which is no longer told where nodes are taken out of rows. */
+/**
+ * Kubelets of different nodes run independently. They cannot be distinguished once node names are removed from the
+ * rows.
+ */
 const areStrangers = (a: Row, b: Row): boolean => a.who === "kubelet" && b.who === "kubelet" && a.object !== b.object
 
 function keepsRhythm({ rows, millisMin, millisMax }: Rhythm, row: Row): boolean {
   return rows(row) && row.gap !== undefined && row.gap >= millisMin && row.gap <= millisMax + slackMillis
 }
 
-/** Of each object, between two acts, there is one row more or less: the phase is its own. Where there was none for so long that one was due, there is none. */
+/**
+ * Checks periodic rows. Between two actions, each object's count may differ by one, because the phase is arbitrary. If
+ * the recording has none for longer than the period, the simulation must have none either.
+ */
 function compareRhythm(
   rhythm: Rhythm,
   { acts }: Scenario,

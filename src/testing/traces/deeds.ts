@@ -8,7 +8,7 @@ import type { HttpRequest } from "../../net/http.ts"
 import type { Names } from "./names.ts"
 import type { Told } from "./row.ts"
 
-/** A write of somebody with kubectl, to be done here as it was there; made-up names are masked. */
+/** A recorded kubectl write, to be replayed in the simulation. Generated names are masked. */
 export interface Deed {
   /** Milliseconds since the beginning. */
   readonly t: number
@@ -18,15 +18,15 @@ export interface Deed {
   readonly namespace: string
   readonly name: string
   readonly type: string
-  /** "?fieldValidation=Strict": how unknown fields are taken; "" where nothing was said. */
+  /** The field validation query, such as "?fieldValidation=Strict"; "" if the request had none. */
   readonly query: string
   readonly body: Json | undefined
 }
 
-/** What a token is asked for with: the recording leaves it out. */
+/** The body of a token request, which the recording leaves out. */
 const tokenRequest: JsonObject = { apiVersion: "authentication.k8s.io/v1", kind: "TokenRequest", spec: {} }
 
-/** A recording does not tell the type of a patch; only strategic ones say how lists are merged. */
+/** A recording does not include a patch's type. Only strategic merge patches contain `$` directives. */
 const patchType = (body: JsonObject | undefined): string =>
   `application/${body && JSON.stringify(body).includes('"$') ? "strategic-merge-patch" : "merge-patch"}+json`
 
@@ -39,7 +39,7 @@ const methods: Readonly<Record<string, HttpRequest["method"]>> = {
   deletecollection: "DELETE",
 }
 
-/** The request behind a recorded write: what was applied, else what it changed. */
+/** Reconstructs the request behind a recorded write, from the applied manifest or else from the change that it made. */
 export function deedOf(
   {
     t,
@@ -89,7 +89,7 @@ export function deedOf(
   }
 }
 
-/** The manifest that kubectl applied; of what it created otherwise the object, without what the server adds. */
+/** The manifest that kubectl applied. For other creations, the object without its server-set fields. */
 function manifestOf(object: JsonObject): JsonObject {
   const metadata = object["metadata"] as JsonObject
   const annotations = metadata["annotations"]
@@ -115,7 +115,7 @@ function manifestOf(object: JsonObject): JsonObject {
   return { ...rest, metadata: own }
 }
 
-/** Which address a Service is given is chance: the one that it was given there is asked for. */
+/** A Service's address is allocated at random, so request the recorded one. */
 function addressed({ kind, spec }: JsonObject, object: JsonObject): JsonObject {
   const { clusterIP, clusterIPs, ipFamilies } = (object["spec"] ?? {}) as JsonObject
   return kind === "Service" && clusterIP !== undefined && clusterIPs !== undefined && ipFamilies !== undefined
@@ -128,13 +128,13 @@ function withoutStatus({ status: _status, metadata, ...rest }: JsonObject): Json
   return { ...rest, ...(Object.keys(own).length > 0 ? { metadata: own } : {}) }
 }
 
-/** What is sent here. */
+/** The request body, with the simulation's generated names. */
 export const bodyOf = ({ body }: Deed, names: Names): Json | undefined =>
   body && renamed(body, (text) => names.nameOf(text))
 
 const renamed = (body: Json, rename: (text: string) => string): Json => JSON.parse(rename(JSON.stringify(body))) as Json
 
-/** Where a deed is done here. */
+/** The request path, with the simulation's generated names. */
 export function pathOf(
   { resource, subresource, namespace, name, query }: Deed,
   names: Names,
@@ -152,7 +152,7 @@ export function pathOf(
 
 type Served = Pick<Kind, "group" | "version" | "plural" | "namespaced">
 
-/** What the CustomResourceDefinitions among deeds define. */
+/** The resources that the CustomResourceDefinitions among the writes define. */
 export function definedBy(deeds: readonly Deed[]): readonly Served[] {
   const made = deeds.flatMap(({ resource, method, body }) =>
     resource === "customresourcedefinitions" && method === "POST" && isObject(body)

@@ -1,6 +1,6 @@
 import { equalJson, isObject, type Json, type JsonObject } from "../../base/json.ts"
 
-/** What differs between any two runs and says nothing. */
+/** Fields that differ between any two runs and carry no information. */
 const volatile = [
   "metadata.uid",
   "metadata.resourceVersion",
@@ -14,12 +14,12 @@ const volatile = [
 /** The recordings were made with a fake container runtime, which reports no user, unlike containerd. */
 const containerUser = /ontainerStatuses\[[^\]]*\]\.user\b/
 
-/** A moment of whole seconds: two writes within one second may or may not change it. */
+/** A timestamp in whole seconds. Two writes within one second may or may not change it. */
 const wholeSecond = /^(T[+-]\d+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ)$/
 
 /**
- * The fields that a write changed: "spec.renewTime", "+spec.taints[key:effect]", "-metadata.annotations"; conditions with what
- * they say. Of a new object each field that it has.
+ * The fields that a write changed: "spec.renewTime", "+spec.taints[key:effect]", "-metadata.annotations". Conditions
+ * include their value. For a new object, all of its fields.
  */
 export function fieldsChanged(before: JsonObject | undefined, after: JsonObject | undefined): readonly string[] {
   if (!after) return before ? ["(deleted)"] : []
@@ -32,7 +32,7 @@ export function fieldsChanged(before: JsonObject | undefined, after: JsonObject 
 function compare(path: string, before: Json | undefined, after: Json | undefined, fields: string[]): void {
   if (equalJson(before ?? null, after ?? null) || volatile.includes(path)) return
   if (isAbsent(before) || isAbsent(after)) {
-    // A list that comes or goes is told by its elements.
+    // An added or removed list is reported element by element.
     const there = (isAbsent(before) ? after : before) as Json
     const paths = Array.isArray(there)
       ? Object.keys(partsOf(there) ?? { "": null }).map((key) => joined(path, key))
@@ -58,7 +58,7 @@ function leaves(path: string, value: Json, fields: string[]): void {
   for (const [key, part] of Object.entries(parts)) leaves(joined(path, key), part, fields)
 }
 
-/** A field that is a text or a number, as text. */
+/** A string or number field, as text. */
 export const asText = (value: Json | undefined): string =>
   typeof value === "string" || typeof value === "number" ? `${value}` : ""
 
@@ -67,7 +67,7 @@ const isWholeSecond = (value: Json): boolean => typeof value === "string" && who
 const joined = (path: string, key: string): string =>
   key === "" || key.startsWith("[") || path === "" ? path + key : `${path}.${key}`
 
-/** An object's fields, or a list's elements by what they are called; undefined for what has no parts. */
+/** An object's fields, or a list's elements by name; undefined for any other value. */
 function partsOf(value: Json): JsonObject | undefined {
   if (isObject(value)) return value
   if (!Array.isArray(value) || !value.every(isObject)) return undefined
@@ -77,7 +77,7 @@ function partsOf(value: Json): JsonObject | undefined {
 }
 
 function nameOf({ type, key, effect, name, ip, targetRef }: JsonObject): string | undefined {
-  // An endpoint is called by its Pod: its place and its address are chance.
+  // An endpoint is named after its Pod, because its position and address are arbitrary.
   if (isObject(targetRef)) return asText(targetRef["name"])
   if (typeof key === "string") return typeof effect === "string" ? `${key}:${effect}` : key
   return [type, name, ip].find((value) => typeof value === "string")

@@ -1,6 +1,6 @@
 import type { Body, Context, Program } from "../../sim/types.ts"
 
-/** A file appears, or goes. */
+/** Creates or removes a flag file. */
 export interface Flag extends Body {
   readonly type: "recorder/flag"
   readonly path: string
@@ -15,15 +15,15 @@ interface Exec extends Body {
 const keyOf = (path: string): string => `recorder/${path}`
 
 /**
- * The recording's containers were pretended: what their probes looked for were files of the recorder's own machine, which all of them
- * saw. Here they lie on each node's disk; its kubelet is told of them, and the containers find them in `/tmp` and `cat` them.
+ * The recording used fake containers, whose probes all checked files on the recording machine. Here these files are on
+ * each node's disk: the kubelet receives the flag inputs, and containers `cat` the files in `/tmp`.
  */
 export function withFlags(programs: Readonly<Record<string, Program>>): Readonly<Record<string, Program>> {
   const containers = ["web-server", "shell"].map((name) => [name, changed(programs[name] as Program, asked)] as const)
   return { ...programs, ...Object.fromEntries(containers), kubelet: changed(programs["kubelet"] as Program, kept) }
 }
 
-/** The program, but for messages that it need not hear as they came. */
+/** Wraps a program so that `intercept` can replace or drop its messages. */
 const changed = (program: Program, hear: (body: Body, context: Context) => Body | undefined): Program => ({
   ...program,
   handle(state, body, context) {
@@ -40,7 +40,7 @@ function kept(body: Body, { disk }: Context): Body | undefined {
   return undefined
 }
 
-/** What is there can be read. */
+/** Makes `cat` succeed if the flag file exists. */
 function asked(body: Body, { disk }: Context): Body | undefined {
   const { argv } = body as Exec
   const isThere = body.type === "container/exec" && argv[0] === "cat" && disk.read(keyOf(argv[1] ?? "")) !== undefined

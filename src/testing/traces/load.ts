@@ -1,9 +1,10 @@
 import type { Mark, Row, Story } from "./row.ts"
 
 /**
- * What a busy machine leaves to chance, taken out of a story: into how many writes a controller's account of one object falls while
- * changes come fast, and how often it tries to empty a namespace of one type. Writes of one status, or of a Service's endpoints, by one
- * controller that follow each other within `loadMillis` become one, with their net effect; so do its deletions of a collection.
+ * Removes the effects of machine load from a trace: how many writes a controller's rapid updates of one object take,
+ * and how often it tries to delete a collection in a namespace. One controller's writes to one status, or to a
+ * Service's endpoints, that follow each other within `loadMillis` are merged into their net effect. So are its
+ * collection deletions.
  */
 export function netEffects(rows: readonly Row[], loadMillis: number): readonly Row[] {
   const open = new Map<string, Row>()
@@ -34,7 +35,7 @@ function isAccountOf({ who, verb, resource, subresource, fields }: Row): boolean
   )
 }
 
-/** "+a" and then "-a" is nothing; of a condition what was said last counts. */
+/** "+a" followed by "-a" cancels out. For a condition, the last value counts. */
 function netFields(first: readonly string[], second: readonly string[]): readonly string[] {
   const fields = new Map(first.map((field) => [pathOf(field), field]))
   for (const field of second) {
@@ -45,20 +46,21 @@ function netFields(first: readonly string[], second: readonly string[]): readonl
     else if (came) fields.set(path, `+${field.replace(/^[+-]/, "")}`)
     else fields.set(path, before?.startsWith("-") && field.startsWith("+") ? path : field)
   }
-  // What came whole is not told in parts.
+  // The subfields of an added field are not listed.
   const whole = [...fields.values()].filter((field) => field.startsWith("+")).map((field) => `${pathOf(field)}.`)
   return [...fields.values()].filter((field) => !whole.some((path) => pathOf(field).startsWith(path))).toSorted()
 }
 
 const pathOf = (field: string): string => field.replace(/^[+-]/, "").replace(/=.*$/, "")
 
-/** A generated name, masked: what it begins with and its number. */
+/** A masked generated name: its prefix and its number. */
 const generated = /[\w.-]*(?:hash#\d+)?[\w.-]*-#\d+/g
 
 /**
- * Pods of one owner are alike. Which of them is bound or ready first is chance, and so is which of those that run is given up: that
- * hangs on the nodes that they share with Pods of other namespaces. Ours get the numbers of theirs that were made, and from their
- * deletion on of theirs that were deleted, between the same marks, in their order.
+ * Renumbers the simulation's Pods to match the recording. Pods of one owner are interchangeable: which is bound or
+ * ready first is arbitrary, and which is removed depends on the nodes that they share with Pods of other namespaces.
+ * Each takes the number of the recorded Pod that was created between the same marks, in order, and from its deletion
+ * on, that of the one that was deleted.
  */
 export function alignSiblings(recorded: Story, ours: Story): Story {
   const [births, ends] = [
@@ -81,18 +83,21 @@ export function alignSiblings(recorded: Story, ours: Story): Story {
   }
 }
 
-/** When a Pod was made, or given up: marked as disrupted or not ready by others than its kubelet, or deleted. */
+/**
+ * When a Pod was created or removed. It counts as removed once it is deleted, or marked as disrupted or not ready by
+ * anything but its kubelet.
+ */
 interface Turn {
   readonly name: string
   readonly t: number
-  /** How many things were done before. */
+  /** The number of actions before it. */
   readonly mark: number
 }
 
-/** Commands that only read do nothing. */
+/** Read-only commands do not count as actions. */
 const isDone = ({ text }: Mark): boolean => !/^\$ kubectl (-n \S+ )?(get|describe|rollout (status|history)) /.test(text)
 
-/** By a scheduler that wants its place, or as its node fell silent. */
+/** Whether the Pod was marked by the scheduler for preemption, or because its node became unreachable. */
 const isMarked = ({ who, subresource, fields }: Row): boolean =>
   (who === "scheduler" && fields.some((field) => field.startsWith("+status.conditions[DisruptionTarget]"))) ||
   (who === "kcm:node-controller" && subresource === "status")
@@ -111,7 +116,10 @@ function turnsIn({ rows, marks }: Story, verb: "create" | "delete"): readonly Tu
   return [...turns.values()]
 }
 
-/** Our names to theirs: first those of the same owner between the same marks, then the rest of that owner. */
+/**
+ * Maps simulated names to recorded ones: first those of the same owner between the same marks, then the rest of that
+ * owner.
+ */
 function namesBetween(theirs: readonly Turn[], own: readonly Turn[]): ReadonlyMap<string, string> {
   const names = new Map<string, string>()
   const free = [...theirs]

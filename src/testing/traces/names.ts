@@ -3,22 +3,22 @@ import { isObject, type JsonObject } from "../../base/json.ts"
 const hashLabels = ["pod-template-hash", "controller-revision-hash", "controller.kubernetes.io/hash"]
 
 /**
- * Names that a run makes up, given numbers in the order of their appearance, so that two runs can be compared: random suffixes of
- * generated names, hashes of templates, and minutes of CronJobs.
+ * Numbers generated names in order of appearance, so that two runs can be compared. It covers random name suffixes,
+ * template hashes and the minute in a CronJob's Job names.
  */
 export class Names {
   readonly #masks = new Map<string, string>()
   readonly #counts = new Map<string, number>()
   #longestFirst: readonly (readonly [name: string, mask: string])[] = []
 
-  /** Looks for made-up names in an object that was just written. */
+  /** Registers the generated names in an object that was just written. */
   learn(object: JsonObject | undefined): void {
     const metadata = object?.["metadata"]
     if (!isObject(metadata)) return
     const { name, generateName, labels, annotations } = metadata
     if (isObject(labels))
       for (const label of hashLabels) if (typeof labels[label] === "string") this.#number(labels[label], "hash#")
-    // Jobs of a CronJob are called after the minute.
+    // A CronJob's Jobs are named after their scheduled minute.
     if (
       isObject(annotations) &&
       annotations["batch.kubernetes.io/cronjob-scheduled-timestamp"] !== undefined &&
@@ -30,12 +30,12 @@ export class Names {
 
   mask(text: string): string {
     let masked = text
-    // The longest first: a Pod's name holds the hash of its template.
+    // Longest first, because a Pod's name contains its template's hash.
     for (const [name, mask] of this.#longestFirst) masked = masked.replaceAll(name, mask)
     return masked
   }
 
-  /** What a masked name is here. */
+  /** Replaces masks with this run's actual names. */
   nameOf(text: string): string {
     let name = text
     for (const [own, mask] of [...this.#masks].toSorted(([, a], [, b]) => b.length - a.length))

@@ -1,14 +1,14 @@
-/** One of each side at the same place of two sequences, or one alone. */
+/** Two items at corresponding positions of two sequences, or one without a counterpart. */
 export interface Pair<T> {
   readonly theirs: T | undefined
   readonly own: T | undefined
   readonly same: boolean
 }
 
-/** Pairs two sequences so that as many as possible are the same; those between are paired in their order, as different. */
+/** Aligns two sequences by their longest common subsequence. The items in between are paired in order, as different. */
 export function pair<T>(theirs: readonly T[], own: readonly T[], contentOf: (item: T) => string): readonly Pair<T>[] {
   const [a, b] = [theirs.map(contentOf), own.map(contentOf)]
-  // longest[i][j]: how many of a from i and of b from j can be the same.
+  // longest[i][j]: the length of the longest common subsequence of a from i and b from j.
   const longest = Array.from({ length: a.length + 1 }, () => Array.from({ length: b.length + 1 }, () => 0))
   const at = (i: number, j: number): number => longest[i]?.[j] ?? 0
   for (let i = a.length - 1; i >= 0; i--)

@@ -17,7 +17,7 @@ import { Names } from "./names.ts"
 import { rowsOf, type Mark, type Story, type Told } from "./row.ts"
 import type { Act, Scenario, Stage } from "./scenario.ts"
 
-/** How often the world is looked at while it runs: often where a mark waits for a row. */
+/** The polling intervals while the world runs. The short one applies while a mark waits for a row. */
 const look = seconds(1)
 const closeLook = millis(20)
 /** How long a mark waits for its row. */
@@ -25,7 +25,7 @@ const patience = seconds(120)
 
 const verbs = ["create", "update", "patch", "delete", "deletecollection"]
 
-/** Plays a scenario in a cluster of ours, at the pace of `marks`, and tells what was written. */
+/** Runs a scenario in a simulated cluster, at the pace of `marks`, and returns the trace of its writes. */
 export function play(
   { startsAt, acts, burdens, stage }: Scenario,
   marks: readonly Mark[],
@@ -83,7 +83,7 @@ export function play(
     played.push({ t, text: mark.text })
     before = mark
   }
-  // What was asked before the end is still answered.
+  // Let the requests that were sent before the end complete.
   tape.runTo((played.at(-1)?.t ?? 0) + 1_000)
   return { marks: played, rows: rowsOf(tape.told, new Names()) }
 
@@ -97,7 +97,7 @@ export function play(
     world.input(actorId((setup.hosts.length + 1) as HostId, 1), requestOf(++asked, method, path, body, type), at)
   }
 
-  /** Makes the namespace and the Pods of others, and has nodes pull the images that were there. */
+  /** Creates the namespace and the unrelated Pods, and pre-pulls the images that the recorded nodes had. */
   function prepare({ namespace, present, late, others }: Stage): void {
     const nodes = setup.hosts
       .filter(({ facts, name }) => facts.role === "worker" && !late.includes(name))
@@ -154,7 +154,7 @@ export function play(
       )
   }
 
-  /** Of a host: what its disk has below a key, and all that runs there on its own. */
+  /** Deletes a host's files under a key prefix, and kills its child processes. */
   function lose({ host: name, loses: below = "" }: Extract<Act, { input: HostInput }>, t: number): void {
     const host = world.kernels[0]?.hosts[setup.hosts.findIndex((each) => each.name === name)]
     for (const files of [host?.disk.view, host?.disk.durable, ...(host?.disk.syncing.values() ?? [])])
@@ -170,11 +170,11 @@ export function play(
   }
 }
 
-/** Which of the marks of that text is at hand, after those that were played. */
+/** The occurrence number of the next mark with this text. */
 const ordinal = (played: readonly Mark[], text: string): number =>
   played.filter((each) => each.text === text).length + 1
 
-/** Every node sees the file come or go. */
+/** Creates or removes a flag file on every node. */
 function raise(
   world: World,
   hosts: readonly { readonly facts: JsonObject }[],
@@ -186,7 +186,7 @@ function raise(
     if (facts["role"] === "worker") world.input(actorId((i + 1) as HostId, 1), flag, at)
 }
 
-/** Writes down what happens in a world, from outside. */
+/** Records a world's API writes, from outside the simulation. */
 class Tape {
   readonly #world: World
   readonly #zero: Micros
@@ -205,7 +205,7 @@ class Tape {
     return this.#told.filter(({ t }) => t >= 0)
   }
 
-  /** The model time of milliseconds since the scenario's beginning. */
+  /** Converts milliseconds since the scenario's start to simulated time. */
   momentOf(t: number): Micros {
     return (this.#zero + Math.round(t * 1_000)) as Micros
   }
@@ -214,7 +214,7 @@ class Tape {
     this.#runTo(this.momentOf(t), look)
   }
 
-  /** Runs until there is a row as the act wants it, later than `after`; gives when. */
+  /** Runs until a row after `after` matches the action. Returns its time. */
   awaitRow(act: Extract<Act, { row: unknown }>, after: number): number {
     const end = this.momentOf(after) + patience
     for (let seen = 0; ;) {
@@ -252,7 +252,7 @@ class Tape {
       .find((actor) => actor?.program === "kube-apiserver" && actor.condition !== "ended")
     const audit = server && (server.state as { readonly audit?: Audit }).audit
     if (!audit) return []
-    // A server that started anew counts from one again.
+    // A restarted server counts from one again.
     if (audit.total < this.#entries) this.#entries = 0
     const numbers = Array.from({ length: audit.total - this.#entries }, (_, i) => this.#entries + 1 + i)
     this.#entries = audit.total
@@ -263,7 +263,10 @@ class Tape {
     })
   }
 
-  /** What a request uses is counted in quotas as part of it here; a real server asks itself for that. */
+  /**
+   * Here quota usage is updated as part of the request. A real server sends itself a separate request, so add a row for
+   * that.
+   */
   #countsOf({ answeredAt, resource, revisions }: AuditEntry): readonly Told[] {
     return revisions.flatMap((revision): readonly Told[] => {
       const change = this.#changes.get(revision)

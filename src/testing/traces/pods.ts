@@ -2,12 +2,18 @@ import { seconds } from "../../base/time.ts"
 import type { Absent, Act, Burden, Excuse, Range, Scenario, Stage } from "./scenario.ts"
 import { heldUp, own, workload } from "./workloads.ts"
 
-/** In the recorded cluster other Pods ran too: on node-2 so many that ours come to the other nodes, as they came there. */
+/**
+ * The recorded cluster also ran other Pods. These fill node-2, so that the scenario's Pods go to the other nodes as
+ * recorded.
+ */
 const crowded: Stage["others"] = [{ node: "node-2", cpu: "2" }]
-/** Every node is so full that ours must preempt, as they had to there. */
+/** Fills every node, so that the scenario's Pods must preempt as recorded. */
 const full: Stage["others"] = ["node-1", "node-2", "node-3"].map((node) => ({ node, cpu: "2" }))
 
-/** What the recorded machine's runtime and control groups say is pretended: it has no requests. */
+/**
+ * The recorded machine's runtime and control groups were fake, so the resource requests that they report are not
+ * compared.
+ */
 const pretended = (...pods: readonly string[]): readonly Absent[] => [
   ...pods.map((pod) => ({
     name: `status.containerStatuses[${pod}].resources.requests.memory`,
@@ -22,8 +28,8 @@ const pretended = (...pods: readonly string[]): readonly Absent[] => [
 const startOf = (count: number): string => `the container starts for time number ${count}`
 
 /**
- * A container that failed starts again when its back-off is over and its kubelet comes by, every 10 to 15 s. By number: the second
- * at which it was recorded, and how long it ran and was backed off before.
+ * A failed container restarts at the first kubelet sync after its back-off, and syncs happen every 10 to 15 s. Each
+ * start has its count, its recorded time in seconds, and the preceding run time plus back-off.
  */
 function restarts(
   pod: string,
@@ -80,33 +86,36 @@ const late: readonly Burden[] = [
   },
 ]
 
-/** There a binding took longer than to write that a Pod fits nowhere: the third Pod was tried before it and woken by it, once more than here. */
+/**
+ * In the recording, a binding took longer than reporting an unschedulable Pod. The third Pod was tried before the
+ * binding and requeued by it, so it had one more attempt than here.
+ */
 const slowBinding: Excuse = {
   rows: ({ object, t }) =>
     object.startsWith("Pod/spread-2 FailedScheduling") || (t > 23_940 && t < 23_960 && /spread-[01]$/.test(object)),
   why: "the recorded binding of one Pod came after the attempt for the third, which it woke: one more event that says the same, and what counts from it",
 }
 
-/** A Pod of these is deleted 20 ms after it was bound. */
+/** One of these Pods is deleted 20 ms after it was bound. */
 const boundLate: Excuse = {
   rows: ({ who, object, subresource }) =>
     who === "kubelet" && subresource === "status" && object.endsWith("/existing-2"),
   why: "whether its kubelet tells of a Pod before it is deleted is chance",
 }
 
-/** The recorded server asks itself as a client would to count an eviction; ours does so while it serves the eviction. */
+/** The real server sends itself a request to count an eviction. Ours counts it while it serves the eviction. */
 const countsItself: Excuse = {
   rows: ({ who, subresource, t }) => t > 25_000 && (who === "apiserver" || subresource === "eviction"),
   why: "the budget's count is written by the eviction's own request",
 }
 
-/** Which of three Pods that wait for their nodes is tried while its own victim is still there. */
+/** It depends on timing which of three preempting Pods is tried while its victim still exists. */
 const victimsApart: Excuse = {
   rows: ({ who, object, t }) => who === "scheduler" && /low-hash#1-#3/.test(object) && t > 850 && t < 890,
   why: "there the victims on three nodes went 20 ms apart, and one Pod was tried in between",
 }
 
-/** That it is backed off is told anew when the kubelet comes by before the back-off is over. */
+/** The back-off is reported again if the kubelet syncs before it is over. */
 const toldBefore: Range = {
   rows: ({ who, t }) => who.startsWith("kubelet") && Math.abs(t - 172_880) < 20,
   since: startOf(5),
@@ -114,7 +123,7 @@ const toldBefore: Range = {
   secondsMax: 98,
 }
 
-/** A container that failed twice is backed off for ten seconds, and starts when its kubelet comes by. */
+/** A container that failed twice is backed off for ten seconds, and starts at the next kubelet sync. */
 const thirdTry: Range = {
   rows: ({ t }) => t > 15_000 && t < 18_000,
   since: own("job-failure", "apply -f -"),
@@ -134,7 +143,7 @@ const crashes = restarts("crash", [
   [6, 173.9, 81],
 ])
 
-/** What a scheduler and a kubelet make of Pods. */
+/** The scenarios about how the scheduler and the kubelet handle Pods. */
 export const pods: readonly Scenario[] = [
   workload("pod-bare", { until: [own("pod-bare", "delete pod forced --grace-period=0 --force"), 1], others: crowded }),
   workload("unschedulable-texts", {

@@ -6,7 +6,7 @@ import { deedOf, type Deed } from "./deeds.ts"
 import { Names } from "./names.ts"
 import { rowsOf, type Mark, type Story, type Told } from "./row.ts"
 
-/** A line of NAME.jsonl: what was done, or one change of an object. */
+/** A line of NAME.jsonl: a mark, or one change to an object. */
 interface Line {
   readonly t: number
   readonly mark?: string
@@ -19,9 +19,9 @@ interface Line {
   readonly patch?: JsonObject
 }
 
-/** An entry of NAME.writes.json: a request that wants to write. */
+/** An entry of NAME.writes.json: a write request. */
 export interface Write {
-  /** When it came, and how long the answer took. */
+  /** When the request arrived, and how long the response took. */
   readonly t: number
   readonly took: number
   readonly who: string
@@ -39,12 +39,12 @@ interface Change {
   readonly after: JsonObject | undefined
 }
 
-/** A story as it was recorded, and what somebody with kubectl did in it. */
+/** A recorded trace, and the kubectl writes in it. */
 export interface Recorded extends Story {
   readonly deeds: readonly Deed[]
 }
 
-/** What a real control plane did in the scenario of that name, with other images in the place of some. */
+/** Reads the recording of a real control plane for the named scenario. `standIns` replaces some of its images. */
 export function readRecording(name: string, standIns: Readonly<Record<string, string>> = {}): Recorded {
   const replaced = (file: string | undefined): string | undefined =>
     Object.entries(standIns).reduce((said, [image, other]) => said?.replaceAll(image, other), file)
@@ -72,8 +72,8 @@ export function readRecording(name: string, standIns: Readonly<Record<string, st
 }
 
 /**
- * The recorder did not know whose revision it was that a collection's deletion made, and gave it to whoever wrote that object last. Such
- * revisions are taken away again: they were made before the request came, or after it was answered.
+ * The recorder could not attribute the revisions of a collection's deletion, and gave each to the last request that
+ * wrote the object. This removes them again: they were made before that request arrived, or after it was answered.
  */
 function withOwnRevisions(writes: readonly Write[]): readonly Write[] {
   const single = writes.flatMap(({ rv, t, took }) =>

@@ -2,36 +2,36 @@ import { isObject, type JsonObject } from "../../base/json.ts"
 import { asText, fieldsChanged } from "./fields.ts"
 import type { Names } from "./names.ts"
 
-/** One request that wrote, or wanted to; made-up names are masked. */
+/** One write request, successful or not. Generated names are masked. */
 export interface Row {
-  /** Milliseconds from the scenario's beginning to the answer. */
+  /** Milliseconds from the scenario's start to the response. */
   readonly t: number
   readonly who: string
   readonly verb: string
   readonly resource: string
   readonly subresource: string
-  /** Namespace and name; of an Event what it is about and its reason. */
+  /** The namespace and name. For an Event, its involved object and its reason. */
   readonly object: string
   readonly fields: readonly string[]
-  /** Of an Event: what it says. */
+  /** For an Event, its text. */
   readonly text: string
-  /** Of a Lease that was renewed: milliseconds since the renewal before. */
+  /** For a renewed Lease, the milliseconds since the previous renewal. */
   readonly gap: number | undefined
 }
 
-/** Something that was done or noticed at a moment of the scenario. */
+/** An action or observation at a point in the scenario. */
 export interface Mark {
   readonly t: number
   readonly text: string
 }
 
-/** A scenario as it went. */
+/** The marks and writes of one run of a scenario. */
 export interface Story {
   readonly marks: readonly Mark[]
   readonly rows: readonly Row[]
 }
 
-/** A request and the objects that its writes found and left. */
+/** A write request, with the object before and after it. */
 export interface Told {
   readonly t: number
   readonly who: string
@@ -40,7 +40,7 @@ export interface Told {
   readonly subresource: string
   readonly object: string
   readonly code: number
-  /** The first revision that it wrote; undefined where it wrote nothing. */
+  /** The first revision that it wrote; undefined if it wrote nothing. */
   readonly revision: number | undefined
   readonly before: JsonObject | undefined
   readonly after: JsonObject | undefined
@@ -85,7 +85,7 @@ function gapBetween(before: JsonObject | undefined, after: JsonObject | undefine
   return from === undefined || to === undefined ? undefined : to - from
 }
 
-/** "T+12.345" of a recording, or a time of the API. */
+/** Parses a recording's "T+12.345" or an API timestamp. */
 const milliseconds = (time: string): number => (time.startsWith("T") ? Number(time.slice(1)) * 1000 : Date.parse(time))
 
 export const lineOf = ({ t, who, verb, resource, subresource, object, fields, text }: Row): string =>

@@ -3,82 +3,94 @@ import type { RuntimeDelays } from "../../cluster/topology.ts"
 import type { HostInput } from "../../sim/inputs.ts"
 import type { Row } from "./row.ts"
 
-/** How one scenario is played here, and how what happens is compared with its recording. */
+/** Describes how to simulate one recorded scenario, and how to compare the result with the recording. */
 export interface Scenario {
-  /** As the recording is called. */
+  /** The recording's name. */
   readonly name: string
-  /** The model time that is the recording's zero; chosen so that loops whose phase is their own are about where they were there. */
+  /**
+   * The simulated time that corresponds to the recording's zero. It is chosen so that periodic loops have about the
+   * recorded phase.
+   */
   readonly startsAt: Micros
-  /** Where workloads run: what kubectl wrote there is written here too, at the same times. */
+  /**
+   * The cluster setup for a workload scenario. If present, the recorded kubectl writes are replayed at their original
+   * times.
+   */
   readonly stage?: Stage
-  /** What the recording's marks mean here. Those that only read mean nothing. */
+  /** The actions that the recording's marks map to. Marks that only read need none. */
   readonly acts: readonly Act[]
-  /** Marks at which nothing is done here, and why. */
+  /** The marks that have no action in the simulation, with the reason. */
   readonly omitted: Readonly<Record<string, string>>
-  /** The mark at which comparing ends: its text, and which one of that text. */
+  /** The mark at which the comparison ends: its text, and which occurrence of it. */
   readonly until: { readonly mark: string; readonly nth: number }
-  /** Which rows count. */
+  /** Selects the rows to compare. */
   readonly rows: (row: Row) => boolean
-  /** Where the recording's machine was so busy that shorter delays, and orders within them, say nothing. */
+  /** Set if the recording machine was so busy that shorter delays, and the order within them, are meaningless. */
   readonly loadMillis?: number
-  /** Takes from a row what differs between any two runs. */
+  /** Removes from a row the details that differ between any two runs. */
   readonly faceless?: (row: Row) => Row
-  /** Rows that come in a rhythm whose phase is their own. */
+  /** Periodic rows, whose phase is arbitrary. */
   readonly rhythms: readonly Rhythm[]
-  /** Moments that a real cluster leaves open; others keep their delay since the last mark. */
+  /** Rows whose timing varies in a real cluster. All others must keep their delay since the last mark. */
   readonly ranges: readonly Range[]
-  /** What is not simulated, and why. Fields are left out where a write changed others too; a write that changed no other does not count, and is listed. */
+  /**
+   * The things that are not simulated, with reasons. Such fields are left out of a write that also changed others. A
+   * write that changed no others is listed, but not counted.
+   */
   readonly absent: readonly Absent[]
-  /** Where the recording shows that its machine was busy: what it held up, so that a race ends as it did there. */
+  /** Process stalls that reproduce delays of the busy recording machine, so that races end as recorded. */
   readonly burdens: readonly Burden[]
   readonly excuses: readonly Excuse[]
 }
 
-/** Fields whose path begins so, or whole rows: the recorded ones are listed, ours are passed over. */
+/** Fields with this path prefix, or whole rows. Recorded rows are listed, and simulated ones are ignored. */
 export type Absent = { readonly why: string } & ({ readonly name: string } | { readonly rows: (row: Row) => boolean })
 
 export interface Stage {
-  /** Made before it begins; "" for none. */
+  /** A namespace to create before the scenario starts; "" for none. */
   readonly namespace: string
-  /** Images that every node has had before, or one: "busybox:1.37 on node-1". */
+  /** Images that are already on every node, or on one: "busybox:1.37 on node-1". */
   readonly present: readonly string[]
-  /** Other Pods that run there and ask for so much: in the recorded cluster there were other namespaces. */
+  /** Unrelated Pods and their CPU requests. They stand for other namespaces in the recorded cluster. */
   readonly others: readonly { readonly node: string; readonly cpu: string }[]
   readonly delays: RuntimeDelays
-  /** Nodes, and which of them come later: their kubelets do not run at first. */
+  /** The number of nodes, and those that join later: their kubelets do not run at first. */
   readonly nodes: number
   readonly late: readonly string[]
-  /** Images that run here instead of recorded ones. */
+  /** Replacements for recorded images. */
   readonly standIns: Readonly<Record<string, string>>
 }
 
 export type Act =
-  /** It is done to a host at the same delay after the mark before; first the host loses what its disk has below a key, and its containers' processes. */
+  /**
+   * Sends an input to a host, at the recorded delay after the previous mark. With `loses`, the host first loses its
+   * files under that prefix and its container processes.
+   */
   | { readonly mark: string; readonly host: string; readonly input: HostInput; readonly loses?: string }
-  /** It is noticed: the moment is that of the first such row after the mark before. */
+  /** Waits for an observation: the mark's time is that of the first matching row after the previous mark. */
   | { readonly mark: string; readonly row: (row: Row) => boolean }
-  /** A file that probes look for comes or goes, on all nodes. */
+  /** Creates or removes, on all nodes, a file that probes check. */
   | { readonly mark: string; readonly flag: string; readonly there: boolean }
 
 export interface Rhythm {
   readonly rows: (row: Row) => boolean
-  /** From one row to the next. */
+  /** The interval between two rows. */
   readonly millisMin: number
   readonly millisMax: number
 }
 
 export interface Range {
   readonly rows: (row: Row) => boolean
-  /** The mark from which the delay counts. */
+  /** The mark from which the delay is measured. */
   readonly since: string
   readonly secondsMin: number
   readonly secondsMax: number
 }
 
-/** A process that gets no time for a while; milliseconds after a mark. */
+/** Freezes a process for a while. The times are in milliseconds after a mark. */
 export interface Burden {
   readonly mark: string
-  /** Which one of that text; each where it is left out. */
+  /** Which occurrence of the mark; all if absent. */
   readonly nth?: number
   readonly host: string
   readonly process: string
@@ -87,7 +99,7 @@ export interface Burden {
   readonly why: string
 }
 
-/** Rows that may disagree, and why. */
+/** Rows that are allowed to disagree with the recording, and why. */
 export interface Excuse {
   readonly rows: (row: Row) => boolean
   readonly why: string

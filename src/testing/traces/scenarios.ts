@@ -9,14 +9,14 @@ const turns = (row: Row, node: string, condition: string): boolean =>
   writes(row, "nodes", "status", node) &&
   row.fields.some((field) => field.startsWith(`status.conditions[Ready]=${condition}(`))
 
-/** What becomes of Nodes: their objects, statuses, leases and events. */
+/** Selects the rows about Nodes: their objects, statuses, Leases and Events. */
 const ofNodes = ({ who, resource, object }: Row): boolean => {
   if (resource === "events") return object.startsWith("Node/")
   if (resource === "nodes") return who === "kcm:node-controller" || who === "kubectl" || who.startsWith("kubelet:")
   return resource === "leases" && who.startsWith("kubelet:")
 }
 
-/** A kubelet renews its Lease every 10 s and up to 4 % more. */
+/** A kubelet renews its Lease every 10 s, with up to 4 % jitter. */
 const heartbeats: Rhythm = {
   rows: ({ resource, verb }) => resource === "leases" && verb === "update",
   millisMin: 10_000 - 10,
@@ -28,7 +28,10 @@ const unknown = "node-2 is Unknown"
 const starts = "the kubelet of node-2 starts"
 
 const kills: Act = { mark: killed, host: "node-2", input: { type: "process/stop", process: "kubelet" } }
-/** The recorded containers were pretended by their kubelet, and were gone with it. Here they outlive it, but for what is done about that. */
+/**
+ * The recorded kubelet had fake containers, which died with it. Simulated containers outlive their kubelet, so they are
+ * removed explicitly.
+ */
 const startsAgain: Act = {
   mark: starts,
   host: "node-2",
@@ -38,14 +41,14 @@ const startsAgain: Act = {
 const becomesUnknown: Act = { mark: unknown, row: (row) => turns(row, "node-2", "Unknown") }
 const becomesReady = (mark: string): Act => ({ mark, row: (row) => turns(row, "node-2", "True") })
 
-/** 50 s after the controller has last seen a renewal, at a look that it takes every 5 s. */
+/** The controller checks every 5 s, and marks the node 50 s after it last saw a renewal. */
 const unknownAfterKill: Range = {
   rows: (row) => turns(row, "node-2", "Unknown"),
   since: killed,
   secondsMin: 40,
   secondsMax: 55,
 }
-/** The last taint goes at a look, too. */
+/** The last taint is also removed at one of these checks. */
 const cleanAfterReady = (ready: string): Range => ({
   rows: (row) =>
     writes(row, "nodes", "", "node-2") && row.fields.includes("-spec.taints[node.kubernetes.io/unreachable:NoExecute]"),
@@ -54,14 +57,14 @@ const cleanAfterReady = (ready: string): Range => ({
   secondsMax: 5,
 })
 
-/** A kubelet that starts comes to its Pods within the first seconds. */
+/** A starting kubelet syncs its Pods within the first few seconds. */
 const podsAfterStart = (at: number): Range => ({
   rows: ({ who, object, t }) => who === "kubelet" && !/\bnode-\d/.test(object) && t > at && t < at + 5_000,
   since: starts,
   secondsMin: 0.1,
   secondsMax: 4,
 })
-/** The collector looks each 20 s, and gives a node that is gone 40 s. */
+/** The Pod garbage collector runs every 20 s, and waits 40 s for a deleted node. */
 const collected: Range = {
   rows: ({ t }) => t > 132_000 && t < 133_100,
   since: "$ kubectl delete node node-2",
@@ -80,7 +83,10 @@ const absent: readonly Absent[] = [
   { name: "status.declaredFeatures", why: "nodes do not declare features yet" },
 ]
 
-/** A node that dies with Pods on it: how, and where those of others are that have ours come to the same nodes as there. */
+/**
+ * A scenario in which a node dies with Pods on it. `others` places unrelated Pods so that the scenario's Pods go to the
+ * recorded nodes.
+ */
 function deadNode(
   name: string,
   told: Parameters<typeof workload>[1],
@@ -96,7 +102,7 @@ function deadNode(
   }
 }
 
-/** A kubelet that is back asks for tokens and ends what ran before, in one order or another. */
+/** A restarted kubelet requests tokens and stops its old Pods in no fixed order. */
 const cleansUp: Excuse = {
   rows: ({ subresource, object, who, t }) =>
     t > 100_300 &&
@@ -119,7 +125,10 @@ export const nodeKilled: Scenario = deadNode(
   { startsAt: seconds(71.9), ranges: [unknownAfterKill, cleanAfterReady("node-2 is Ready"), podsAfterStart(99_087)] },
 )
 
-/** The kubelet reports twice, 7 ms apart: not ready yet, then ready. There the controller came to the first report when the second was written. */
+/**
+ * The kubelet reports twice, 7 ms apart: not ready, then ready. In the recording, the controller handled the first
+ * report after the second was written.
+ */
 const lateController: Burden = {
   mark: starts,
   host: "control-plane",

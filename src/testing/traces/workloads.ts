@@ -2,10 +2,13 @@ import { seconds } from "../../base/time.ts"
 import type { Row } from "./row.ts"
 import type { Absent, Act, Burden, Excuse, Range, Scenario, Stage } from "./scenario.ts"
 
-/** What the recording machine's runtime was asked to take. */
+/** The delays that the recording machine's runtime was configured with. */
 const delays = { sandbox: "200ms", pull: "500ms", start: "50ms", stop: "100ms" }
 
-/** Which node a Pod is on says nothing: in other namespaces Pods ran too. Nor do the registry's host and an image's size, as there was none, nor made-up names of volumes. */
+/**
+ * Removes details that cannot be compared: node names, because other namespaces also ran Pods; the registry's host and
+ * image sizes, because there was no registry; and generated volume names.
+ */
 function faceless(row: Row): Row {
   const text = row.text
     .replaceAll(/\bnode-\d\b/g, "node")
@@ -18,15 +21,17 @@ function faceless(row: Row): Row {
   const fields = row.fields
     .map((field) => field.replace(/IPs\[[\d.]+\]/, "IPs[address]").replace(/kube-api-access-\w{5}/, "kube-api-access"))
     .filter((field) => !/^status\.(initC|c)ontainerStatuses\[.*\]\.image$/.test(field) && !isTriggerTime(row, field))
-  // What was refused has no name, or one that somebody makes up.
+  // A rejected object has no name, or only a generated one.
   if (row.verb === "create" && row.fields.some((field) => field.startsWith("(refused")))
     return { ...row, who: row.who.replace(/^kubelet:.*/, "kubelet"), object: row.object.replace(/\/.*/, "") }
-  // What a deleted collection held is told object by object elsewhere.
+  // The objects of a deleted collection are reported individually in other rows.
   if (row.verb === "deletecollection") return { ...row, object: "", fields: [], text: "" }
   return { ...row, who: row.who.replace(/^kubelet:.*/, "kubelet"), text, fields }
 }
 
-/** When the change came that endpoints follow: whether it is told at all hangs on whether the last one came within the same second. */
+/**
+ * The trigger time annotation of endpoints. It shows as changed only if the previous change was in a different second.
+ */
 const isTriggerTime = ({ resource, verb }: Row, field: string): boolean =>
   resource.startsWith("endpoint") && verb === "update" && /^[+-]?metadata\.annotations$/.test(field)
 
@@ -41,13 +46,16 @@ interface Told {
   readonly ranges?: readonly Range[]
   readonly late?: readonly string[]
   readonly acts?: readonly Act[]
-  /** What runs here instead of images that are nowhere. */
+  /** Replacements for recorded images that do not exist. */
   readonly standIns?: Readonly<Record<string, string>>
-  /** What it is called, where it is not called as the scenario; made by kubectl in it. */
+  /** The namespaces, if they are not named after the scenario. The scenario's kubectl commands create them. */
   readonly namespaces?: readonly string[]
 }
 
-/** Whether a kubelet still tells of a Pod whose object is gone within the same milliseconds is chance, and changes nothing. */
+/**
+ * Whether a kubelet still reports the status of a Pod that was deleted milliseconds earlier depends on timing, and has
+ * no effect.
+ */
 const isPosthumous = ({ who, resource, subresource, fields }: Row): boolean =>
   who.startsWith("kubelet") && resource === "pods" && subresource === "status" && fields.includes("(refused: 404)")
 
@@ -99,7 +107,7 @@ export function workload(
   }
 }
 
-/** A kubelet looks for Pods whose back-off is over when it comes by anyway: 10 s of back-off become 10 to 15 s. */
+/** A kubelet notices an expired back-off only at its next sync, so 10 s of back-off take 10 to 15 s. */
 const secondPull: Range = {
   rows: ({ text, fields, t }) =>
     t > 15_000 &&
@@ -112,14 +120,14 @@ const secondPull: Range = {
 
 export const own = (name: string, rest: string): string => `$ kubectl -n ${name} ${rest}`
 
-/** The recorded kubelet was held up, and told of two of its steps at once; ours tells of each. */
+/** The recorded kubelet was delayed and reported two steps in one write. The simulated one reports each. */
 export const heldUp: Excuse = {
   rows: ({ who, fields }) =>
     who === "kubelet" && fields.join() === "status.conditions[PodReadyToStartContainers]=True()",
   why: "the recorded kubelet came late and told two steps in one write",
 }
 
-/** Of more than ten similar events a recorder keeps ten in no order: which of them it knows again is chance. */
+/** An event recorder remembers an arbitrary ten of a set of similar events, so which ones it aggregates varies. */
 const similarEvents: Excuse = {
   rows: ({ who, resource, verb, t }) =>
     who === "kcm:deployment-controller" && resource === "events" && verb === "patch" && t > 16_000,
@@ -131,7 +139,7 @@ const maskedClaim: Excuse = {
   why: "of a Pod that is made anew the recording masks the name, and with it that of its claim",
 }
 
-/** Between a Pod that has ended and the next one in its place. */
+/** The gap between a Pod's end and its replacement. */
 const dip: Excuse = {
   rows: ({ resource, subresource, fields }) =>
     resource === "daemonsets" && subresource === "status" && fields.includes("status.currentNumberScheduled"),
@@ -151,7 +159,10 @@ const flags: readonly Act[] = [["appears", true] as const, ["disappears", false]
   there,
 }))
 
-/** Of the recorded kubelets one waited in vain for a ConfigMap that came late, and told nothing meanwhile. Here it is that of the second Pod. */
+/**
+ * One recorded kubelet waited for a ConfigMap that arrived late, and reported nothing meanwhile. Here that is the
+ * second Pod's kubelet.
+ */
 const lateMount: Burden = {
   mark: own("service-endpoints", "apply -f -"),
   nth: 2,
@@ -174,7 +185,10 @@ const failedMount: Excuse = {
   why: "the recorded kubelet was told of a ConfigMap too late; here it is only late itself",
 }
 
-/** A kubelet notices within a second that a container has ended, and the Job controller looks a second after the first news: a round of 2 s of work takes 3 to 5 s. */
+/**
+ * A kubelet notices a container's exit within a second, and the Job controller syncs a second after the first update.
+ * So a round of 2 s of work takes 3 to 5 s.
+ */
 const rounds = (name: string, after: number, secondsMin: number): Range => ({
   rows: ({ t }) => t > after,
   since: own(name, "apply -f -"),
@@ -182,7 +196,10 @@ const rounds = (name: string, after: number, secondsMin: number): Range => ({
   secondsMax: 17,
 })
 
-/** The Job controller looks a second after the first news of a Pod, which is when its kubelet tells that it has ended. There the first news came late. */
+/**
+ * The Job controller syncs a second after the first Pod update, which is the kubelet's report that the Pod has ended.
+ * In the recording, that update came late.
+ */
 const lateNews: Burden = {
   mark: own("job-parallel", "apply -f -"),
   host: "control-plane",
@@ -192,7 +209,10 @@ const lateNews: Burden = {
   why: "both Pods of the first round had ended when the Job controller looked",
 }
 
-/** Pods of the same names come again and again, by which changes of their endpoints can't be told apart; other recordings are about those. */
+/**
+ * Pods with the same names are recreated repeatedly, so their endpoint changes cannot be distinguished. Other
+ * recordings cover endpoints.
+ */
 const isNoEndpoint = ({ resource }: Row): boolean => !resource.startsWith("endpoint")
 
 const cronJobs: readonly Excuse[] = [
@@ -211,7 +231,7 @@ const cronJobs: readonly Excuse[] = [
   },
 ]
 
-/** Each refusal doubles the pause before the next try, and there was one more than here: 82 s and not 41. */
+/** Each rejection doubles the retry delay, and the recording has one more than the simulation: 82 s instead of 41. */
 const nextTry: Range = {
   rows: ({ t }) => t > 85_000 && t < 86_000,
   since: own("resource-quota", `patch quota quota -p '{"spec":{"hard":{"pods":"10"}}}'`),
@@ -234,7 +254,7 @@ const givenNoMore: readonly Absent[] = [
   "status.resources",
 ].map((name) => ({ name, why: "the recorded kubelet no longer says what a container was given once it has ended" }))
 
-/** A real server deletes the objects of a definition without a request. */
+/** A real server deletes a CRD's objects without a request. */
 const isOfDefinitions = ({ who, verb, resource }: Row): boolean =>
   resource === "customresourcedefinitions" ||
   (resource === "widgets" && !(who === "apiserver" && verb === "deletecollection"))
