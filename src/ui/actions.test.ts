@@ -3,7 +3,7 @@ import { hostActions, processActions } from "./actions.ts"
 
 const names = (actions: readonly { readonly type: string }[]): string => actions.map(({ type }) => type).join(" ")
 
-test("only what is possible is offered for a machine", () => {
+test("offers only the machine actions that its state allows", () => {
   const host = { name: "node-1", condition: "up", cut: false } as const
   expect(names(hostActions(host))).toBe("host/crash host/hang host/restart link/partition")
   expect(names(hostActions({ ...host, cut: true }))).toBe("host/crash host/hang host/restart link/heal")
@@ -11,7 +11,7 @@ test("only what is possible is offered for a machine", () => {
   expect(names(hostActions({ ...host, condition: "down" }))).toBe("host/restart link/partition")
 })
 
-test("only what is possible is offered for a process, and nothing on a machine that is off or frozen", () => {
+test("offers only the process actions that its state allows, and none on a machine that is off or frozen", () => {
   const host = { name: "node-1", condition: "up" } as const
   const offered = (condition: "running" | "hung" | "ended" | "stopped"): string =>
     names(processActions(host, { name: "kubelet", condition }))

@@ -1,6 +1,6 @@
 import type { MachineAction, HostView, ProcessView } from "../protocol/protocol.ts"
 
-/** What can be done to a machine in the condition that it is in. */
+/** The actions available for a machine in its current state. */
 export function hostActions({ name, condition, cut }: Pick<HostView, "name" | "condition" | "cut">): MachineAction[] {
   const types = {
     up: ["host/crash", "host/hang", "host/restart"],
@@ -15,7 +15,10 @@ export function hostActions({ name, condition, cut }: Pick<HostView, "name" | "c
   ]
 }
 
-/** What can be done to a process; nothing while its machine is off or frozen, or its static Pod has no manifest. */
+/**
+ * The actions available for a process. There are none while its machine is off or frozen, or its static Pod has no
+ * manifest.
+ */
 export function processActions(
   host: Pick<HostView, "name" | "condition">,
   { name, condition, contained, missingManifest }: ProcessView,

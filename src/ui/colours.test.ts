@@ -3,7 +3,7 @@ import { expect, test } from "vitest"
 
 const style = readFileSync(new URL("./style.css", import.meta.url), "utf8")
 
-/** The colours of a theme's block in the style sheet. */
+/** The colours in a theme's block of the style sheet. */
 function coloursOf(selector: string): Map<string, string> {
   const block = style.slice(style.indexOf(`${selector} {`)).split("}")[0] ?? ""
   return new Map([...block.matchAll(/--([a-z-]+): (#[0-9a-f]{6})/g)].map(([, name = "", value = ""]) => [name, value]))
@@ -24,7 +24,7 @@ function contrast(a: string, b: string): number {
 }
 
 test.each([":root", ':root[data-theme="dark"]'])(
-  "in %s signs can be told from the ground and texts can be read",
+  "in %s, status icons and text have enough contrast with their backgrounds",
   (selector) => {
     const colours = coloursOf(selector)
     const colour = (name: string): string => colours.get(name) ?? "#000000"

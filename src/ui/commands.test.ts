@@ -32,7 +32,7 @@ const object = (kind: string, apiVersion: string, more: Partial<Commandable> = {
 const told = (of: Commandable): string[] =>
   commandsOf(of, kinds).map(({ id, line, destructive }) => `${id}${destructive ? "!" : ""}: ${line}`)
 
-test("a Deployment can be scaled, restarted and taken back, each by its line of kubectl", () => {
+test("a Deployment can be scaled, restarted and rolled back, each with a kubectl command", () => {
   expect(told(object("Deployment", "apps/v1", { replicas: 3, revision: 2 }))).toEqual([
     "edit: kubectl edit deployment/web",
     "scale-up: kubectl scale deployment/web --replicas=4",
@@ -43,7 +43,7 @@ test("a Deployment can be scaled, restarted and taken back, each by its line of 
   ])
 })
 
-test("there is no way back from the first version, and no rollout where nothing acts", () => {
+test("offers no rollback at the first revision, and no rollout commands for an unsimulated kind", () => {
   expect(told(object("Deployment", "apps/v1", { revision: 1 }))).not.toContainEqual(expect.stringContaining("undo"))
   expect(told(object("DaemonSet", "apps/v1"))).toEqual([
     "edit: kubectl edit daemonset/web",
@@ -53,7 +53,7 @@ test("there is no way back from the first version, and no rollout where nothing 
   expect(told(object("StatefulSet", "apps/v1", { revision: 2 }))).not.toContainEqual(expect.stringContaining("rollout"))
 })
 
-test("what has none can't have fewer, and what says no number is not counted up from one", () => {
+test("offers no scale-down at zero replicas, and no scaling without a replica count or a scalable kind", () => {
   expect(told(object("Deployment", "apps/v1", { replicas: 0 }))).not.toContainEqual(
     expect.stringContaining("scale-down"),
   )
@@ -61,7 +61,7 @@ test("what has none can't have fewer, and what says no number is not counted up 
   expect(told(object("DaemonSet", "apps/v1", { replicas: 3 }))).not.toContainEqual(expect.stringContaining("scale"))
 })
 
-test("a namespace is named unless kubectl takes it by itself", () => {
+test("adds -n for any namespace but the default", () => {
   expect(told(object("Pod", "v1", { namespace: "shop" }))).toEqual([
     "edit: kubectl edit pod/web -n shop",
     "delete!: kubectl delete pod/web -n shop",
@@ -69,13 +69,13 @@ test("a namespace is named unless kubectl takes it by itself", () => {
   expect(describeLine(object("Pod", "v1"))).toBe("kubectl describe pod/web")
 })
 
-test("a Node is cordoned, or uncordoned where it is", () => {
+test("offers cordon for a schedulable Node, and uncordon for a cordoned one", () => {
   const node = object("Node", "v1", { namespace: "", name: "node-1" })
   expect(told(node)).toContain("cordon: kubectl cordon node-1")
   expect(told({ ...node, unschedulable: true })).toContain("uncordon: kubectl uncordon node-1")
 })
 
-test("of two kinds with one name the group says which is meant", () => {
+test("adds the API group where a kind's name is ambiguous", () => {
   expect(describeLine(object("Event", "events.k8s.io/v1"))).toBe("kubectl describe event.events.k8s.io/web")
   expect(describeLine(object("Service", "serving.knative.dev/v1"))).toBe(
     "kubectl describe service.serving.knative.dev/web",

@@ -1,29 +1,29 @@
 import type { KindFacts } from "../protocol/protocol.ts"
 
-/** What of an object its commands depend on: every view has it, or can say it. */
+/** The fields of an object that determine its commands. Every view can supply them. */
 export interface Commandable {
   readonly kind: string
   readonly apiVersion: string
-  /** "" where the kind has no namespaces. */
+  /** "" for a cluster-scoped kind. */
   readonly namespace: string
   readonly name: string
-  /** How many are wanted, where that can be said. */
+  /** The desired replicas, if the object has them. */
   readonly replicas?: number | undefined
-  /** Which version of its template it is at, where it counts them. */
+  /** The revision of its template, if it tracks one. */
   readonly revision?: number | undefined
-  /** Nodes: whether new Pods stay away. */
+  /** For a Node, whether it is cordoned. */
   readonly unschedulable?: boolean | undefined
 }
 
-/** Something that can be done to an object, and the line of kubectl that does the same: who learns one, learns the other. */
+/** An action on an object, with the equivalent kubectl command so that the user learns both. */
 export interface ObjectCommand {
   readonly id: "edit" | "scale-up" | "scale-down" | "restart" | "undo" | "cordon" | "uncordon" | "delete"
   readonly line: string
-  /** Takes something away, so it is asked for twice. */
+  /** Whether it deletes something, and so needs confirmation. */
   readonly destructive: boolean
 }
 
-/** What can be done to an object; "edit" opens the page's editor instead of a terminal's, all others run their line. */
+/** The actions available for an object. "edit" opens the page's editor; all others run their command. */
 export function commandsOf(object: Commandable, kinds: readonly KindFacts[]): readonly ObjectCommand[] {
   const facts = factsOf(object, kinds)
   return [
@@ -48,7 +48,7 @@ function scaling(object: Commandable, replicas: number): ObjectCommand[] {
   ]
 }
 
-/** There is no way back from the first version, nor where nothing acts on a change of the template. */
+/** The rollout commands. Rollback is offered only after the first revision. */
 function rollingOut(object: Commandable): ObjectCommand[] {
   const restart = command("restart", `kubectl rollout restart ${target(object)}`)
   return (object.revision ?? 0) > 1 ? [restart, command("undo", `kubectl rollout undo ${target(object)}`)] : [restart]
@@ -57,24 +57,30 @@ function rollingOut(object: Commandable): ObjectCommand[] {
 const scaleLine = (object: Commandable, replicas: number): string =>
   `kubectl scale ${target(object)} --replicas=${replicas}`
 
-/** Reading lines, for the details and the editor. */
+/** Read-only commands, for the inspector and the editor. */
 export const describeLine = (object: Commandable): string => `kubectl describe ${target(object)}`
 export const getLine = (object: Commandable): string => `kubectl get ${target(object)} -o json`
 
 const command = (id: ObjectCommand["id"], line: string): ObjectCommand => ({ id, line, destructive: false })
 
-/** "deployment/web", with `-n` where the namespace is not the one that kubectl takes by itself. Kinds that others may share their name with are told apart by their group. */
+/**
+ * Formats "deployment/web", with `-n` outside the default namespace. A kind whose name may be ambiguous gets its API
+ * group.
+ */
 function target({ kind, apiVersion, namespace, name }: Commandable): string {
   const group = apiVersion.includes("/") ? apiVersion.slice(0, apiVersion.indexOf("/")) : ""
   const resource = isShared(kind, group) ? `${kind.toLowerCase()}.${group}` : kind.toLowerCase()
   return `${resource}/${name}${namespace === "" || namespace === "default" ? "" : ` -n ${namespace}`}`
 }
 
-/** Two groups have Events, and anybody may define a kind as he likes, in a group outside of those that Kubernetes keeps for itself. */
+/**
+ * Whether a kind's name may be ambiguous: Event exists in two groups, and groups not reserved by Kubernetes can define
+ * any kind.
+ */
 const isShared = (kind: string, group: string): boolean =>
   (kind === "Event" && group !== "") || (group.includes(".") && !group.endsWith(".k8s.io"))
 
-/** What the engine knows of an object's kind. */
+/** The engine's facts about an object's kind. */
 function factsOf(
   { kind, apiVersion }: Pick<Commandable, "kind" | "apiVersion">,
   kinds: readonly KindFacts[],

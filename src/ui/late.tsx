@@ -5,13 +5,13 @@ import { useText } from "./text.ts"
 import { useLate } from "./use-late.ts"
 
 interface Manner {
-  /** What is said in its place until it is there; a part that opens over the page has none. */
+  /** The placeholder text while it loads. A component that opens over the page has none. */
   readonly waiting?: Message | undefined
-  /** Fetched only when somebody wants it. */
+  /** Load only on demand, without prefetching. */
   readonly heavy?: boolean
-  /** Said neither that it comes nor that it can't: nobody waits for it. */
+  /** Show neither a loading state nor an error. */
   readonly silent?: boolean
-  /** In the page from the beginning, but not needed before the first beat. */
+  /** Mounted from the start, but not loaded until the cluster's first heartbeat. */
   readonly patient?: boolean
 }
 
@@ -20,8 +20,9 @@ type Part<Props> = (props: Props) => ReactNode
 const awaited: (() => Promise<void>)[] = []
 
 /**
- * A part of the page that its first beats have no need of: fetched soon after them, or when somebody wants it before. From then on it is there at once.
- * Browsers remember what could not be fetched: only a new page has another try.
+ * A lazily loaded component. It is prefetched soon after the first heartbeat, or loaded earlier on demand, and then
+ * renders synchronously.
+ * Browsers cache failed imports, so only a reload can retry.
  */
 export function late<Props extends object>(
   fetch: () => Promise<Part<Props>>,
@@ -49,7 +50,7 @@ export function late<Props extends object>(
   }
 }
 
-/** Fetches what was not wanted yet once the first heartbeat is drawn, one part after another, whenever the browser has nothing else to do. */
+/** After the first heartbeat is drawn, prefetches the remaining components one at a time while the browser is idle. */
 export const fetchLateParts = (): void => void firstBeat().then(fetchAll)
 
 const firstBeat = (): Promise<void> =>
@@ -63,12 +64,12 @@ const firstBeat = (): Promise<void> =>
 async function fetchAll(): Promise<void> {
   for (const load of awaited) {
     await new Promise<void>((resolve) => whenIdle(resolve))
-    // Who wants what did not come is told so then.
+    // A failure is reported when the component is used.
     await load().catch(() => {})
   }
 }
 
-/** Who waits for less than this for a window needs no word. */
+/** A dialog that loads faster than this shows no loading message. */
 const patienceMillis = 400
 const over = "floating appear fixed inset-x-3 top-14 z-50 mx-auto w-fit max-w-md px-4 py-3"
 
@@ -77,7 +78,7 @@ function Coming({ waiting }: Pick<Manner, "waiting">) {
   const long = useLate(waiting === undefined, patienceMillis)
   useEffect(() => {
     if (waiting !== undefined) return
-    // What is typed ahead is meant for the window that comes: the page would take the letters for its shortcuts.
+    // Keys typed now are meant for the dialog that is loading, so keep them from triggering page shortcuts.
     const keep = (event: KeyboardEvent): void => event.stopPropagation()
     addEventListener("keydown", keep, true)
     return () => removeEventListener("keydown", keep, true)

@@ -3,7 +3,7 @@ import { settings } from "./state/settings.ts"
 
 const actions = offeredActions.map(([, action]) => action)
 
-/** Hears the page's keys wherever no field, menu or dialogue wants them, and Ctrl-K everywhere. */
+/** Handles the page's shortcuts unless a field, menu or dialog needs the key. Ctrl-K works everywhere. */
 export function listenForShortcuts(): void {
   addEventListener("keydown", openPalette, true)
   addEventListener("keydown", (event) => {
@@ -16,7 +16,7 @@ export function listenForShortcuts(): void {
   })
 }
 
-/** Before the editor hears of it; a shell takes Ctrl-K for itself, as any does. */
+/** Runs in the capture phase, before the editor. The terminal keeps Ctrl-K, as any shell does. */
 function openPalette(event: KeyboardEvent): void {
   if (event.key.toLowerCase() !== "k" || event.altKey || event.shiftKey || event.ctrlKey === event.metaKey) return
   if (event.ctrlKey && event.target instanceof Element && event.target.closest("[data-testid=terminal]")) return
@@ -25,7 +25,10 @@ function openPalette(event: KeyboardEvent): void {
   pageActions.palette.run()
 }
 
-/** Whether the key means nothing where the focus is. In the diagram Space plays; elsewhere it presses the button it is on. */
+/**
+ * Whether the focused element has no use for the key. Space toggles playback in the diagram, and elsewhere presses the
+ * focused button.
+ */
 function isFree({ key, target }: KeyboardEvent): boolean {
   const element = target instanceof Element ? target : document.body
   if (

@@ -4,7 +4,7 @@ import { openTexts, sayText, type Text } from "../messages/say.ts"
 
 export const startMessages = (): void => openTexts(en)
 
-/** Why the engine has refused something, in words. */
+/** The message for an engine refusal. */
 export const whyRefused = ({ say, about }: RefusalReason): string => sayText(`refused>why>${say}`, about)
 
 /** The text for a component. The language is chosen before the first render, so there is nothing to subscribe to. */

@@ -4,13 +4,13 @@ import { ageText, clockText, elapsedText } from "./time.ts"
 
 const epoch = Date.parse("2026-01-01T12:00:00Z") * 1000
 
-test("the clock shows UTC on 24 hours and goes round at midnight", () => {
+test("the clock shows 24-hour UTC and wraps at midnight", () => {
   expect(clockText(epoch, seconds(43.9))).toBe("12:00:43")
   expect(clockText(epoch, seconds(12 * 3600 - 1))).toBe("23:59:59")
   expect(clockText(epoch, seconds(12 * 3600))).toBe("00:00:00")
 })
 
-test("elapsed time grows hours when it has them, and shows as many places as asked", () => {
+test("elapsed time adds hours when needed, and shows the requested decimal places", () => {
   expect(elapsedText(seconds(43))).toBe("+00:43")
   expect(elapsedText(seconds(3_723))).toBe("+1:02:03")
   expect(elapsedText(micros(43_000_812), 6)).toBe("+00:43.000812")

@@ -11,7 +11,7 @@ export function clockText(epochMicros: number, now: Micros): string {
   return `${two(Math.floor(seconds / 3_600))}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`
 }
 
-/** Model time since the start: "+00:43", "+1:02:03", with `digits` places of a second. */
+/** Simulated time since the start: "+00:43", "+1:02:03", with `digits` decimal places. */
 export function elapsedText(now: Micros, digits = 0): string {
   const whole = Math.floor(now / 1_000_000)
   const hours = Math.floor(whole / 3_600)
@@ -24,7 +24,7 @@ export function elapsedText(now: Micros, digits = 0): string {
   return `+${hours > 0 ? `${hours}:` : ""}${two(Math.floor(whole / 60) % 60)}:${two(whole % 60)}${fraction}`
 }
 
-/** A short age for people, coarser the longer it is: "43 s", "5 min 20 s", "37 min", "3 h", "4 days". */
+/** A short age, coarser the longer it is: "43 s", "5 min 20 s", "37 min", "3 h", "4 days". */
 export function ageText(age: number): string {
   const whole = Math.floor(Math.max(0, age) / 1_000_000)
   if (whole < 120) return `${whole} s`
@@ -34,7 +34,7 @@ export function ageText(age: number): string {
   return rest === 0 || whole >= 600 ? `${Math.floor(whole / 60)} min` : `${Math.floor(whole / 60)} min ${rest} s`
 }
 
-/** A stretch of time in words, in its two largest units: "3 minutes 20 seconds", "1 hour". */
+/** A duration in its two largest units: "3 minutes 20 seconds", "1 hour". */
 export function spanText(t: Text, span: number): string {
   const whole = Math.round(Math.max(0, span) / 1_000_000)
   if (whole === 0) return t("time>span>instant")

@@ -1,15 +1,15 @@
-/** So long letters are kept for a field that does not come. */
+/** How long keystrokes are buffered if the field never appears. */
 const patienceMillis = 10_000
 
-/** What a terminal hears of these keys. */
+/** The characters that a terminal receives for these keys. */
 const signs: Readonly<Record<string, string>> = { Enter: "\r", Backspace: "\x7f" }
 
-/** What is typed for a field that is on its way: the page would take the letters for its shortcuts. */
+/** Buffers keystrokes for a field that is still loading, so that they do not trigger page shortcuts. */
 class TypedAhead {
   #text: string | undefined
   #end = 0
 
-  /** A field was asked for, and will {@link take} what is typed until it is there. */
+  /** Starts buffering. The field calls {@link take} once it is ready. */
   begin(): void {
     if (this.#text !== undefined) return
     this.#text = ""

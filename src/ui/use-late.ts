@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react"
 
-/** Whether something has gone on for so long that it is worth a word. */
+/** Whether `on` has been true for at least `delayMillis`. */
 export function useLate(on: boolean, patienceMillis: number): boolean {
   const [late, setLate] = useState(false)
   useEffect(() => {

@@ -15,10 +15,10 @@ interface Props {
   readonly names: readonly [string, string]
 }
 
-/** What happened on a branch that is worth a mark below its curve. */
+/** The user's actions on each branch, which are marked below its curve. */
 type Deeds = readonly [readonly Line[], readonly Line[]]
 
-/** Ready Pods of two branches on one axis of time, with where they part and what the reader did on each. */
+/** Plots the ready Pods of two branches on one time axis, with the fork point and the user's actions on each. */
 export function Chart({ compared, names }: Props) {
   const t = useText()
   const box = useRef<HTMLDivElement>(null)
@@ -47,7 +47,7 @@ export function Chart({ compared, names }: Props) {
       made.setSize({ width: element.clientWidth, height: Math.max(64, element.clientHeight) }),
     )
     observer.observe(element)
-    // The canvas has no part in the page's colours: it is drawn again where they change.
+    // A canvas does not follow CSS colours, so redraw it when the theme changes.
     const themes = new MutationObserver(() => made.redraw(false))
     themes.observe(document.documentElement, { attributes: true, attributeFilter: ["data-theme"] })
     return () => {
@@ -73,7 +73,7 @@ export function Chart({ compared, names }: Props) {
   )
 }
 
-/** What the reader did on both, as far as the page was told of it. */
+/** The user's actions on both branches, as far as the page has received them. */
 function useDeeds({ branches: [first, second] }: Compared): Deeds {
   const marks = useWorld((state) => state.marks)
   const elsewhere = useWorld((state) => state.marksElsewhere)
@@ -171,7 +171,7 @@ function readAt(plot: uPlot, epoch: number, names: readonly [string, string]): s
   ].join(" · ")
 }
 
-/** The moment at which the two part, and below the curves what was done on each: a diamond for faults, a disc for writes. */
+/** Draws the fork point, and each branch's actions below the curves: a diamond for a fault, a disc for a write. */
 function drawMarks(plot: uPlot, { compared: { forkedAt, ends }, deeds, parting }: ReturnType<Latest>): void {
   const { ctx, bbox } = plot
   const ratio = devicePixelRatio

@@ -3,14 +3,17 @@ import { createStore } from "zustand/vanilla"
 import type { BranchView } from "../../protocol/time.ts"
 import { useWorld } from "../engine/world.ts"
 
-/** The branch that was chosen to be put beside the one that is shown. */
+/** The branch that the user chose to compare with the current one. */
 const chosen = createStore<{ readonly branch: number | undefined }>()(() => ({ branch: undefined }))
 
 export const compareWith = (branch: number): void => chosen.setState({ branch })
 
 const noBranches: readonly BranchView[] = []
 
-/** The branch that is shown, those that it can be compared with, and the one of them: as chosen, or else its parent, or whichever there is. */
+/**
+ * The current branch, the others, and the one to compare with: the user's choice, or else the parent, a child or any
+ * other.
+ */
 export function usePair(): {
   readonly first: BranchView | undefined
   readonly others: readonly BranchView[]

@@ -14,7 +14,10 @@ import { courseText } from "./course-text.ts"
 import { courseOf } from "./curves.ts"
 import { Differences } from "./differences.tsx"
 
-/** The shown branch and another one at the same model time: ready Pods as two curves on one axis, and what differs. */
+/**
+ * Compares the current branch with another at the same simulated time: their ready Pods over time, and the objects that
+ * differ.
+ */
 export function Comparison() {
   const t = useText()
   const { first, others, second } = usePair()
@@ -55,7 +58,7 @@ export function Comparison() {
   )
 }
 
-/** Another branch begins where somebody goes back. */
+/** Shown while there is only one branch. It offers to rewind, which is how another is created. */
 function Alone() {
   const t = useText()
   return (
@@ -94,7 +97,7 @@ function Outcome({ compared, names }: { readonly compared: Compared; readonly na
   )
 }
 
-/** How a branch's curve is drawn: the first one whole, the second one dashed, so that colour need not tell. */
+/** The legend for a branch's curve. The first is solid and the second dashed, so that colour is not the only cue. */
 function LineSign({ dashed }: { readonly dashed: boolean }) {
   return (
     <svg
@@ -109,10 +112,10 @@ function LineSign({ dashed }: { readonly dashed: boolean }) {
   )
 }
 
-/** While time goes by, at most so often. */
+/** The shortest interval between refreshes while time runs. */
 const gapMillis = 1_500
 
-/** The comparison with a branch: anew when another moment or branch is shown, and as time goes by. */
+/** The comparison with a branch. It is refreshed whenever the time or the current branch changes. */
 function useCompared(branch: number | undefined): Compared | undefined {
   const [compared, setCompared] = useState<Compared>()
   useEffect(() => {
@@ -130,7 +133,7 @@ function useCompared(branch: number | undefined): Compared | undefined {
       timer = setTimeout(look, gapMillis)
     }
     const look = (): void => {
-      // Another cluster may have been opened, where the branch of this number is another one or none.
+      // Another cluster may have been opened, in which this branch ID is missing or means something else.
       const { branch: shown, timeline } = world.getState()
       if (shown === branch || !timeline?.branches.some(({ id }) => id === branch)) return
       if (asked === where()) timer = setTimeout(look, gapMillis / 5)

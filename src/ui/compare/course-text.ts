@@ -3,7 +3,7 @@ import type { Text } from "../../messages/say.ts"
 import { spanText } from "../time.ts"
 import type { Course } from "./curves.ts"
 
-/** A course in words: "main: 3 → 1 ready for 5 minutes 40 seconds." */
+/** Describes a trend: "main: 3 → 1 ready for 5 minutes 40 seconds." */
 export function courseText(t: Text, name: string, course: Course): string {
   switch (course.type) {
     case "steady":

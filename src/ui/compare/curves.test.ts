@@ -29,13 +29,13 @@ test.each([
   ["nothing", curve([10, 3]), "main: 3 ready Pods throughout."],
   ["one Pod alone", curve([10, 1]), "main: 1 ready Pod throughout."],
   ["more than before", curve([10, 3], [100, 5]), "main: 3 → 5 ready."],
-  ["what came before the two parted", curve([10, 3], [20, 0], [50, 3]), "main: 3 ready Pods throughout."],
+  ["a dip before the fork", curve([10, 3], [20, 0], [50, 3]), "main: 3 ready Pods throughout."],
   ["nothing at first", curve(), "main: 0 ready Pods throughout."],
-])("the words of a curve with %s", (_, of, said) => {
+])("describes a curve with %s", (_, of, said) => {
   expect(words(of, seconds(60), seconds(500))).toBe(said)
 })
 
-test("two curves share their moments, each held until it changes, and end where each was left", () => {
+test("aligns two curves on shared times, holding each value until it changes or its curve ends", () => {
   expect(together([curve([1, 1], [5, 2]), curve([3, 7], [9, 8])], [seconds(6), seconds(10)])).toEqual({
     at: [1, 3, 5, 6, 9, 10].map(seconds),
     values: [

@@ -1,16 +1,16 @@
 import { micros, type Micros } from "../../base/time.ts"
 import type { Compared, Curve } from "../../protocol/time.ts"
 
-/** So much of the time before the two parted is shown, of what came after: to see what they parted from. */
+/** How much time before the fork is shown for context, as a fraction of the time after it. */
 const before = 0.25
 
-/** The value of a curve at a moment; undefined before it begins. */
+/** The value of a curve at a time; undefined before its first point. */
 export function valueAt({ at, values }: Curve, moment: Micros): number | undefined {
   const place = at.findLastIndex((each) => each <= moment)
   return place < 0 ? undefined : values[place]
 }
 
-/** Two curves over the same moments, held from change to change, each up to its own end. */
+/** Aligns two step curves on the same times, each up to its own end. */
 export function together(
   curves: readonly [Curve, Curve],
   ends: readonly [Micros, Micros],
@@ -26,7 +26,10 @@ export function together(
   return { at, values: [held(curves[0], ends[0]), held(curves[1], ends[1])] }
 }
 
-/** The one stretch of time in which both outcomes are shown, with some of what they parted from. Before they part there is one history, and all of it is shown. */
+/**
+ * The time range to plot: both outcomes and some time before the fork. Until the branches diverge, the whole history is
+ * shown.
+ */
 export function stretchOf({
   forkedAt,
   ends,
@@ -38,10 +41,12 @@ export function stretchOf({
   ]
 }
 
-/** What became of the number of ready Pods from one moment to another. */
+/** How the number of ready Pods developed over a time range. */
 export type Course =
   | { readonly type: "steady"; readonly from: number }
-  /** It fell to `to`, and was lower than at first for so long; `over` where it is as high again. */
+  /**
+   * It fell to `to` and stayed below its initial value for `micros`. `recovered` means that it is back at that value.
+   */
   | {
       readonly type: "dip"
       readonly from: number
@@ -51,7 +56,7 @@ export type Course =
     }
   | { readonly type: "rise"; readonly from: number; readonly to: number }
 
-/** The course of a curve. It is measured against what it was when the two parted. */
+/** The trend of a curve, relative to its value at the fork. */
 export function courseOf(curve: Curve, since: Micros, until: Micros): Course {
   const from = valueAt(curve, since) ?? 0
   const steps = curve.at.flatMap((at, i) => (at > since && at <= until ? [{ at, value: curve.values[i] ?? 0 }] : []))

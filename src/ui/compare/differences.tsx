@@ -3,10 +3,13 @@ import type { Compared, Difference } from "../../protocol/time.ts"
 import { choose } from "../state/settings.ts"
 import { useText } from "../text.ts"
 
-/** More are found by searching. */
+/** The most rows shown. The search finds the rest. */
 const shownMax = 200
 
-/** The objects and fields that differ between two branches, from the other one to the one that is shown, to be searched; each opens its object. */
+/**
+ * A searchable list of the objects and fields that differ, from the other branch to the current one. Each row opens its
+ * object.
+ */
 export function Differences({
   compared: { differences, more },
   names,

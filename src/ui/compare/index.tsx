@@ -1,6 +1,6 @@
 import { late } from "../late.tsx"
 
-/** Two branches side by side, and what draws their curves. */
+/** The branch comparison and its chart library, loaded on demand. */
 export const Compare = late(async () => (await import("./comparison.tsx")).Comparison, {
   waiting: "comparison>waiting",
 })

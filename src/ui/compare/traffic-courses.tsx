@@ -11,7 +11,10 @@ interface Props {
 const width = 400
 const height = 34
 
-/** What became of users' requests on both branches: in words, and failures a second on one axis of time. Nothing where neither has any. */
+/**
+ * User traffic on both branches: totals as text, and failures per second on one time axis. Hidden if neither has
+ * traffic.
+ */
 export function TrafficCourses({ compared, names }: Props) {
   const t = useText()
   const { traffic } = compared
@@ -56,7 +59,7 @@ export function TrafficCourses({ compared, names }: Props) {
   )
 }
 
-/** Failures a second between two moments. */
+/** The SVG path of failures per second over a time range. */
 function pathOf({ at, failures }: FlowCourse, from: number, until: number, most: number): string {
   const points = at.flatMap((moment, i) =>
     moment < from || moment > until

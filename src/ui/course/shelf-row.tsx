@@ -3,12 +3,12 @@ import type { ComponentProps } from "react"
 
 interface Props extends ComponentProps<"button"> {
   readonly icon: LucideIcon
-  /** Whether its reader has been there. */
+  /** Whether the user has already been through it. */
   readonly isKnown?: boolean
   readonly title: string
 }
 
-/** A lesson or a scenario among those that there are, with what there is to say of it below its title. */
+/** A row in a list of lessons or scenarios, with details below its title. */
 export const ShelfRow = ({ icon: Icon, isKnown = false, title, children, ...rest }: Props) => (
   <li>
     <button

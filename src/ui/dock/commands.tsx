@@ -4,7 +4,7 @@ import { pageActions } from "../palette/of-page.ts"
 import { PageOffer } from "../palette/page-button.tsx"
 import { useText } from "../text.ts"
 
-/** The lines of kubectl that ran on the laptop, and what they printed: a terminal to read. */
+/** A read-only terminal with the kubectl commands that ran on the laptop, and their output. */
 export function Commands() {
   const t = useText()
   const commands = useCommands()

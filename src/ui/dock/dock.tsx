@@ -31,16 +31,19 @@ const contents: Readonly<Record<Tab, ComponentType>> = {
   outline: Outline,
 }
 
-/** On a phone there are more tabs than room. (`scrollIntoView` would move the page around an embed, too.) */
+/**
+ * Scrolls a tab into view, since on a phone they do not all fit. `scrollIntoView` would also scroll the page around an
+ * embed.
+ */
 function comeIntoView(tab: HTMLElement | null): void {
   const row = tab?.closest("[data-tabs]")
   if (!tab || !row) return
-  // No farther than needed, and clear of the first tab, which may stay where it is.
+  // Scroll no farther than needed, and keep clear of the first tab, which may be sticky.
   const most = tab.offsetLeft - (tab.parentElement?.firstElementChild?.clientWidth ?? 0)
   row.scrollLeft = Math.max(Math.min(row.scrollLeft, most), tab.offsetLeft + tab.offsetWidth - row.clientWidth)
 }
 
-/** One of several views at a time: beside the diagram, below it, or all of them on a small screen. */
+/** A tabbed container: beside the diagram, below it, or with all tabs on a small screen. */
 export function Dock({ as, tabs }: { readonly as: "panel" | "dock" | "sheet"; readonly tabs: readonly Tab[] }) {
   const t = useText()
   const hasNews = useClassroom((state) => state.hasNews)
@@ -62,7 +65,7 @@ export function Dock({ as, tabs }: { readonly as: "panel" | "dock" | "sheet"; re
               ref={each === tab ? comeIntoView : undefined}
               value={each}
               data-testid={`tab-${each}`}
-              // Who opens a terminal is going to type.
+              // Opening the terminal also focuses it.
               onClick={each === "terminal" ? openTerminal : undefined}
               className={`${each === "lesson" ? "sticky -left-1.5 bg-surface" : ""} -mb-px shrink-0 border-b-2 border-surface px-2.5 text-small text-muted hover:text-text data-[state=active]:border-accent data-[state=active]:font-medium data-[state=active]:text-text`}
             >

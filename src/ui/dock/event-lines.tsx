@@ -11,7 +11,7 @@ import { WhyButton } from "../why/why-button.tsx"
 import { ToneMark } from "./tone-mark.tsx"
 import { isShown } from "./event-filter.ts"
 
-/** What the engine told, in words, oldest first; it follows the newest until the reader scrolls away. */
+/** The event log, oldest first. It follows the newest line until the user scrolls away. */
 export function EventLines() {
   const t = useText()
   const all = useSteadyLines()
@@ -24,7 +24,7 @@ export function EventLines() {
     if (following && box.current) box.current.scrollTop = box.current.scrollHeight
   }, [lines, following])
 
-  // A list that grows or shrinks scrolls too, and not because the reader wants it.
+  // Resizing the list also fires scroll events, which must not count as the user scrolling.
   const size = useRef({ width: 0, height: 0 })
   const empty = all.length === 0
   useEffect(() => {
@@ -88,7 +88,10 @@ export function EventLines() {
   )
 }
 
-/** Nobody reads faster: so often, at most, the list takes what was told since. Laying it out costs as much as a whole picture. */
+/**
+ * The shortest interval between updates of the list. Faster would be unreadable, and its layout costs as much as a
+ * whole frame.
+ */
 const takesMillis = 250
 
 function useSteadyLines(): readonly Line[] {
@@ -117,7 +120,7 @@ function useSteadyLines(): readonly Line[] {
   return lines
 }
 
-/** The lines that are shown already, where the others are the same. */
+/** Returns the array already shown if the lines are unchanged, to avoid a render. */
 const sameLines = (shown: readonly Line[], lines: readonly Line[]): readonly Line[] =>
   shown.length === lines.length && shown[0] === lines[0] && shown.at(-1) === lines.at(-1) ? shown : lines
 
@@ -156,13 +159,16 @@ const EventLine = memo(function EventLine({ line }: { readonly line: Line }) {
   )
 })
 
-/** Chooses the part of the diagram that a line is about, where there is one. */
+/** Selects the diagram element that a line is about, if there is one. */
 function chooseSubject(subject: string): void {
   const part = partOf(subject)
   if (part !== undefined) choose(part)
 }
 
-/** Of "nodes/node-2" it is the machine that it runs on, of a leader's Lease the process that elects by it; other objects stand for themselves while they are there. */
+/**
+ * The selection ID for a line's subject: a Node's machine, the process that uses a leader Lease, or else the object
+ * itself while it exists.
+ */
 export function partOf(subject: string): string | undefined {
   const { hosts, nodes, pods, resources } = world.getState()
   if (pods.has(subject) || resources.has(subject)) return subject

@@ -16,7 +16,7 @@ import { ageText } from "../time.ts"
 import { passingText, usePassing } from "../traffic/passing.ts"
 import { StatusShape, statusMessage } from "../widgets/shape.tsx"
 
-/** The diagram in words: a tree of the same parts, for who reads rather than looks. */
+/** A text alternative to the diagram: a tree of the same elements. */
 export function Outline() {
   const t = useText()
   const hosts = useWorld((state) => state.hosts)
@@ -127,10 +127,10 @@ function Machine({ host }: { readonly host: HostView }) {
   )
 }
 
-/** The first so many of a room are told; who looks for another searches for it. */
+/** The most Pods listed per machine. The search finds the rest. */
 const podsMax = 40
 
-/** The Pods of a machine, or those that wait, that the picture shows too. */
+/** The Pods that the diagram shows on a machine, or as unscheduled. */
 function PodItems({ room }: { readonly room: string }) {
   const t = useText()
   const keys = usePlacement(useShallow(({ rooms }) => (rooms.get(room) ?? []).filter((key) => key !== undefined)))

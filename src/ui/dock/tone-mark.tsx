@@ -1,6 +1,6 @@
 import type { Line } from "../../protocol/protocol.ts"
 
-/** Who a line is from, as a small shape: the reader a diamond, a warning a triangle, all else a dot. */
+/** A line's tone as a small shape: a diamond for the user's actions, a triangle for a warning, and otherwise a dot. */
 export function ToneMark({ tone }: { readonly tone: Line["tone"] }) {
   return (
     <svg

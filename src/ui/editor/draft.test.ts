@@ -48,7 +48,7 @@ test("starting a drill clears the sample, also after a reload, but not the learn
   expect(draft.getState().text).toBe("kind: Pod")
 })
 
-test("what is written is judged once the writer pauses, and a judgement of an earlier text is left out", async () => {
+test("validates the text when typing pauses, and ignores the result for an earlier text", async () => {
   const end = watchDraft()
   write("kind: Po")
   write("kind: Pod")
@@ -80,7 +80,7 @@ test("what is written is judged once the writer pauses, and a judgement of an ea
   end()
 })
 
-test("the text outlives the page, also when it goes in the middle of a word", () => {
+test("saves the text when the page closes, even in the middle of typing", () => {
   const end = watchDraft()
   write("kind: Nam")
   leave()
@@ -88,7 +88,7 @@ test("the text outlives the page, also when it goes in the middle of a word", ()
   end()
 })
 
-test("what an example took the place of can be brought back, until something else is written", () => {
+test("can restore the text that an example replaced, until the next edit", () => {
   write("mine: 1")
   replaceDraft("example: 1")
   expect(draft.getState()).toMatchObject({ text: "example: 1", before: "mine: 1" })
@@ -101,7 +101,7 @@ test("what an example took the place of can be brought back, until something els
   expect(draft.getState().text).toBe("example: 12")
 })
 
-test("apply gives the text to kubectl, and marks what the server refused until the text changes", async () => {
+test("Apply passes the text to kubectl, and marks the server's errors until the text changes", async () => {
   write("kind: Pod\nspec: {}\n")
   const applying = applyDraft()
   void applyDraft()
@@ -134,7 +134,7 @@ test("apply gives the text to kubectl, and marks what the server refused until t
   end()
 })
 
-test("a scenario is to be played also while it is no YAML, and what holds one in its data is not", () => {
+test("recognizes a scenario despite a syntax error, but not one nested in a ConfigMap", () => {
   const kindOf = (text: string): boolean =>
     isScenario({
       text,
@@ -149,7 +149,7 @@ test("a scenario is to be played also while it is no YAML, and what holds one in
   expect(kindOf("apiVersion: v1\nkind: ConfigMap\ndata:\n  play: |\n    kind: Scenario\n oops: [")).toBe(false)
 })
 
-test("a text of comments alone is nothing to apply", async () => {
+test("does not apply a text that has only comments", async () => {
   const end = watchDraft()
   write("---\n# later\n")
   await vi.advanceTimersByTimeAsync(300)
@@ -161,7 +161,7 @@ test("a text of comments alone is nothing to apply", async () => {
   end()
 })
 
-test("what is applied before the page has its cluster is applied as soon as it has", async () => {
+test("defers Apply until the cluster has booted", async () => {
   world.setState({ booted: undefined })
   write("kind: Pod")
   void applyDraft()

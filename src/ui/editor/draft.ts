@@ -15,7 +15,7 @@ import { isManifestName, shellPath } from "./files/paths.ts"
 import { mergeTabs, parseTabs, type FileTab } from "./files/tab.ts"
 import { writeFile } from "./files/write-file.ts"
 
-/** What is being written, and what is known about it. */
+/** The editor's text and its validation state. */
 export interface Draft {
   /** The text in the editor: the task's, else the active tab's. */
   readonly text: string
@@ -27,13 +27,13 @@ export interface Draft {
   /** The scratch text that an example or a loaded object replaced, until the scratch tab is edited. */
   readonly before: string | undefined
   readonly refused: TooMuch | undefined
-  /** The engine's judgement of the text as it is; undefined while that is on its way. */
+  /** The engine's validation result for the current text; undefined while it is pending. */
   readonly checked: Checked | undefined
   readonly marks: readonly Mark[]
   readonly applying: boolean
-  /** Somebody waits for this text: a line in the terminal. What the reader was writing before comes back after. */
+  /** Set while a terminal command waits for this text. The user's previous text returns afterwards. */
   readonly task: Task | undefined
-  /** What the last apply came to, and of which text; shown until it is dismissed. */
+  /** The result of the last Apply, and the text that it used. Shown until dismissed. */
   readonly applied: { readonly text: string; readonly finished: Finished } | undefined
 }
 
@@ -46,7 +46,7 @@ const key = "draft"
 const tabsKey = "editor-tabs"
 const initialText = storage.getItem(key) ?? (isEmbedded ? "" : sample)
 
-/** How the commands of the Apply button begin. */
+/** The prefix of the Apply button's commands. */
 export const applyCommand = "kubectl apply -f"
 
 export const draft = createStore<Draft>()(() => ({
@@ -71,11 +71,11 @@ export const isNothing = ({ text, checked }: Pick<Draft, "text" | "checked">): b
 
 const scenarioLine = /^kind: *["']?Scenario/m
 
-/** Whether the text is a scenario: that is played, not applied, also while a slip makes it no YAML. */
+/** Whether the text is a scenario, which is run instead of applied. This holds even while it has a syntax error. */
 export const isScenario = ({ text, checked }: Pick<Draft, "text" | "checked">): boolean =>
   scenarioLine.test(text) || checked?.documents[0]?.kind === "Scenario"
 
-/** Every change of what is written comes through here. */
+/** Sets the text. Every edit goes through here. */
 export function write(text: string): void {
   const { text: current, task, path, tabs } = draft.getState()
   if (text === current) return
@@ -86,7 +86,7 @@ export function write(text: string): void {
   draft.setState({ text, refused: undefined, checked: undefined, ...(!task && buffer) })
 }
 
-/** What no longer applies once the editor shows another text. */
+/** Clears the feedback that belonged to the previous text. */
 export const noFeedback = { checked: undefined, applied: undefined, marks: [] } as const
 
 /** The text of the active tab. */
@@ -124,13 +124,16 @@ export function clearSample(): void {
 export const restorableText = ({ before, path, task }: Draft): string | undefined =>
   path === undefined && !task ? before : undefined
 
-/** Brings back what a text took the place of. */
+/** Restores the text that was replaced. */
 export function bringBack(): void {
   const before = restorableText(draft.getState())
   if (before !== undefined) write(before)
 }
 
-/** Applies the text, with kubectl on the laptop, saving a file first. Does nothing while it is at it, or where there is nothing to apply. */
+/**
+ * Applies the text with kubectl on the laptop, saving a file first. Does nothing during another Apply, or if there is
+ * nothing to apply.
+ */
 export async function applyDraft(): Promise<void> {
   const { text, applying, task, path } = draft.getState()
   if (applying || task || isNothing(draft.getState())) return
@@ -146,19 +149,22 @@ async function applyFile(path: string, text: string): Promise<Finished | undefin
   return (await writeFile(path, text)) ? runLine(line) : undefined
 }
 
-/** Who goes back in time may stand before it was applied. (A store calls a listener once, however often it was given.) */
+/**
+ * Clears the result after a rewind, which may go to before the Apply. (The store ignores repeated subscriptions of one
+ * listener.)
+ */
 function forgetApplied({ now }: World, before: World): void {
   if (now < before.now) draft.setState({ applied: undefined })
 }
 
-/** What the server said of each document, as long as the text is the one that it saw. */
+/** The server's result for each document, as long as the text is the one that was applied. */
 function outcomes({ text, applied }: Draft): Outcomes {
   return applied?.text === text
     ? new Map(applied.finished.documents.map(({ index, status }) => [index, status]))
     : new Map()
 }
 
-/** Asks the engine about the text, and marks what it says. An answer to a text that has changed meanwhile is left out. */
+/** Has the engine validate the text, and marks the problems. A result for outdated text is ignored. */
 async function judge(): Promise<void> {
   const { text } = draft.getState()
   if (text.trim() === "" || !isManifest(draft.getState())) return draft.setState({ checked: undefined, marks: [] })
@@ -194,7 +200,10 @@ function save(): void {
 const judgeAfterMillis = 250
 const saveAfterMillis = 500
 
-/** Judges and keeps the text while it is being written; gives how to end it. The page may go at any moment (Ctrl-W closes the tab), so leaving it keeps the text too. */
+/**
+ * Validates and saves the text while it is edited, and returns the cleanup. It also saves on `pagehide`, since Ctrl-W
+ * can close the tab at any time.
+ */
 export function watchDraft(): () => void {
   let timers: ReturnType<typeof setTimeout>[] = []
   const schedule = (): void => {

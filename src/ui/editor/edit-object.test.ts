@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { editable } from "./edit-object.ts"
 
-test("of an object what the system writes stays out of the editor", () => {
+test("leaves system-managed fields out of the editor", () => {
   const object = {
     apiVersion: "v1",
     kind: "ConfigMap",
@@ -27,7 +27,7 @@ test("of an object what the system writes stays out of the editor", () => {
   })
 })
 
-test("annotations that only the system wrote leave no empty field behind", () => {
+test("leaves no empty annotations field after removing system annotations", () => {
   expect(
     editable({ metadata: { name: "a", annotations: { "kubectl.kubernetes.io/last-applied-configuration": "{}" } } }),
   ).toEqual({ metadata: { name: "a" } })

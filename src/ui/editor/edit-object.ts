@@ -6,11 +6,11 @@ import { yamlText } from "../panel/yaml.ts"
 import { showTab } from "../state/settings.ts"
 import { replaceDraft } from "./draft.ts"
 
-/** Opens an object in the editor, as it is now; to apply it is to change it. */
+/** Opens an object's current state in the editor, so that Apply updates it. */
 export async function editObject(object: Commandable): Promise<void> {
   const read = await peek(getLine(object))
   if (!read) return
-  // It may be gone by now.
+  // It may have been deleted in the meantime.
   if (read.exit !== 0) return refuse({ message: read.text.trim() })
   const value: unknown = JSON.parse(read.text)
   if (isObject(value)) replaceDraft(yamlText(editable(value)))
@@ -18,7 +18,7 @@ export async function editObject(object: Commandable): Promise<void> {
 }
 
 const lastApplied = "kubectl.kubernetes.io/last-applied-configuration"
-/** What the system writes: in a text to be applied it would say nothing, or be in the way of the next change. */
+/** System-managed metadata. In a manifest it would have no effect, or would conflict with the next change. */
 const systemFields: readonly string[] = [
   "creationTimestamp",
   "deletionGracePeriodSeconds",
@@ -29,7 +29,7 @@ const systemFields: readonly string[] = [
   "uid",
 ]
 
-/** The part of an object that whoever applies it decides. */
+/** An object without its status and system-managed fields. */
 export function editable(object: JsonObject): JsonObject {
   const rest = without(object, ["status"])
   const { metadata } = rest

@@ -38,11 +38,11 @@ import { dropItems } from "./files/import.ts"
 const FileMenu = late(async () => (await import("./files/file-menu.tsx")).FileMenu)
 const ExamplesMenu = late(async () => (await import("./examples-menu.tsx")).ExamplesMenu)
 
-/** Where YAML is written, judged and applied. */
+/** The editor for writing, validating and applying YAML. */
 export function Editor() {
   const compact = useCompact()
   const { Large, cursor, want } = useLargeEditor(compact)
-  // Whether Escape was pressed last, and closed no list of proposals: Tab leaves then.
+  // Whether the last key was an Escape that closed no suggestion list. Tab then moves focus out of the editor.
   const leaving = useRef(false)
   useEffect(watchDraft, [])
   const onKeyDownCapture = (event: KeyboardEvent): void => {
@@ -53,13 +53,13 @@ export function Editor() {
     if ((event.ctrlKey || event.metaKey) && event.key === "Enter") handOver()
     else if ((event.ctrlKey || event.metaKey) && event.key === "s") saveFile()
     else if (!leaves) return
-    // The browser goes on to what comes next.
+    // Let the browser move focus to the next element.
     else if (event.shiftKey || !returnToLesson()) return event.stopPropagation()
     event.preventDefault()
     event.stopPropagation()
   }
   return (
-    // React Flow takes the space bar from whatever is not marked so, and Monaco's field is no textarea.
+    // React Flow captures the space bar unless an element has the `nokey` class, and Monaco's input is not a textarea.
     <div
       className="nokey group/field flex h-full flex-col"
       onPointerEnter={want}
@@ -82,7 +82,7 @@ export function Editor() {
   )
 }
 
-/** The text goes to whoever waits for it, or is played or applied. */
+/** Returns the text to the command that waits for it, or else runs or applies it. */
 function handOver(): void {
   if (draft.getState().task) saveTask()
   else if (isScenario(draft.getState())) void import("../scenario/play-draft.ts").then(({ playDraft }) => playDraft())
@@ -154,12 +154,12 @@ function MaximizeButton() {
   )
 }
 
-/** Refuses what would freeze the editor, before the editor sees it. */
+/** Rejects a paste that would freeze the editor, before the editor receives it. */
 function guardPaste(event: ClipboardEvent): void {
   if (refuse(tooMuch(event.clipboardData.getData("text/plain")))) stop(event)
 }
 
-/** Opens dropped files, for which the browser would leave the page. */
+/** Opens dropped files, which would otherwise make the browser leave the page. */
 function guardDrop(event: DragEvent): void {
   const file = event.dataTransfer.files[0]
   if (!file) return refuse(tooMuch(event.dataTransfer.getData("text/plain"))) ? stop(event) : undefined

@@ -19,7 +19,7 @@ import volume from "../../../lessons/examples/volume.yaml?raw"
 import web from "../../../lessons/examples/web.yaml?raw"
 import type { ExampleName } from "./example-names.ts"
 
-/** The texts of the examples, by the names that the catalogue gives them. Loaded when someone wants one. */
+/** The example manifests, by their names in the message catalogue. Loaded on demand. */
 export const examples: Readonly<Record<ExampleName, string>> = {
   web,
   "config-map-env": configMapEnv,

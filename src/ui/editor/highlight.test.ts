@@ -6,7 +6,7 @@ const short = { key: "k", text: "t", number: "n", word: "w", mark: "m", comment:
 const told = (text: string): string[] =>
   highlight(text).map((line) => line.map(({ type, text: piece }) => `${short[type]}<${piece}>`).join(""))
 
-test("keys, values, marks and comments have colours of their own", () => {
+test("distinguishes keys, values, punctuation and comments", () => {
   expect(
     told(`# a web server
 apiVersion: apps/v1
@@ -32,7 +32,7 @@ url: http://a/#b`),
   ])
 })
 
-test("a text of several lines is text until it is over, whatever it looks like", () => {
+test("treats a block scalar as text until it ends, whatever it contains", () => {
   expect(
     told(`data:
   page: |
@@ -56,7 +56,7 @@ test("a text of several lines is text until it is over, whatever it looks like",
   ])
 })
 
-test("nothing is lost, whatever is written", () => {
+test("preserves every character of any input", () => {
   const texts = fc
     .array(
       fc.oneof(

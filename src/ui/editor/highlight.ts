@@ -1,10 +1,13 @@
-/** A piece of a line, and what it is, for its colour. */
+/** A part of a line, with the type that determines its colour. */
 export interface Piece {
   readonly type: "key" | "text" | "number" | "word" | "mark" | "comment"
   readonly text: string
 }
 
-/** YAML that is being written, in colours: one list of pieces a line, whose texts together are the line. It forgives everything; judging is not its part. */
+/**
+ * Splits YAML into tokens for highlighting: one list per line, which concatenates to that line. It accepts any text and
+ * does not validate.
+ */
 export function highlight(text: string): readonly (readonly Piece[])[] {
   let block: number | undefined
   return text.split("\n").map((line) => {
@@ -16,7 +19,10 @@ export function highlight(text: string): readonly (readonly Piece[])[] {
   })
 }
 
-/** Where a text of several lines begins (`key: |`), how far its owner is indented: what is indented further belongs to it. */
+/**
+ * If a line starts a block scalar (`key: |`), returns the indentation of its owner. Lines indented further belong to
+ * the scalar.
+ */
 function opensBlock(line: string): number | undefined {
   const [, lead = "", dashes = "", key = ""] =
     /^(\s*)((?:- +)*)(\S[^#]*?:)?\s*[|>][-+\d]{0,2}\s*(?:\s#.*)?$/.exec(line) ?? []
@@ -40,7 +46,7 @@ function pieces(line: string): Piece[] {
 
 const value = /^(\s*)("(?:[^"\\]|\\.)*"?|'(?:[^']|'')*'?|.*?)(\s*)((?:(?<=\s)|^)#.*)?$/
 
-/** What comes after the key: a value, and perhaps a comment. */
+/** Tokenizes the text after a key: a value and an optional comment. */
 function rest(text: string): Piece[] {
   if (text === "") return []
   const [, before = "", scalar = "", after = "", comment = ""] = value.exec(text) ?? ["", "", text]

@@ -1,13 +1,13 @@
 import { applyDraft, replaceDraft } from "./draft.ts"
 import type { ExampleName } from "./example-names.ts"
 
-/** Puts an example into the editor; what was there can be brought back. */
+/** Loads an example into the editor. The previous text can be restored. */
 export async function loadExample(name: ExampleName): Promise<void> {
   const { examples } = await import("./examples.ts")
   replaceDraft(examples[name])
 }
 
-/** What a newcomer may do first: the example of three web servers, written and applied. */
+/** Loads and applies the example with three web servers, as a newcomer's first step. */
 export async function applyFirstExample(): Promise<void> {
   await loadExample("web")
   await applyDraft()

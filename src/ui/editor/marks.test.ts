@@ -43,7 +43,7 @@ const told = (...[judged, outcomes]: [Checked, Parameters<typeof marksOf>[1]]): 
     ({ line, column, endColumn, severity, message }) => `${line}:${column}-${endColumn} ${severity} ${message}`,
   )
 
-test("what the engine objects to stands on its line, the gravest first", () => {
+test("marks the engine's problems on their lines, the most severe first", () => {
   expect(told(checked, new Map())).toEqual([
     "4:9-12 error metadata.name: Invalid value",
     "4:9-12 info metadata.name: a note",
@@ -52,7 +52,7 @@ test("what the engine objects to stands on its line, the gravest first", () => {
   ])
 })
 
-test("what the server refused stands where its causes point, and what is known already is not said twice", () => {
+test("marks the server's errors at the fields of their causes, without duplicates", () => {
   const refusal = {
     kind: "Status",
     message: 'Pod "Web" is invalid: …',
@@ -81,7 +81,7 @@ test("what the server refused stands where its causes point, and what is known a
   ])
 })
 
-test("a refusal without causes is about the whole document", () => {
+test("marks the whole document for an error without causes", () => {
   expect(
     told(
       { ...checked, documents: [{ index: 1, line: 8, kind: "", name: "", problems: [] }] },
@@ -96,7 +96,7 @@ test("a refusal without causes is about the whole document", () => {
   ).toEqual(["9:7-11 error no matches for kind"])
 })
 
-test("a text that can't be read is marked where reading broke off", () => {
+test("marks a syntax error where parsing stopped", () => {
   expect(
     told(
       { type: "checked", id: 1, syntax: { line: 3, column: 5, message: "did not find expected key" }, documents: [] },
@@ -105,7 +105,7 @@ test("a text that can't be read is marked where reading broke off", () => {
   ).toEqual(["3:5-6 error did not find expected key"])
 })
 
-test("what says itself where it is stands there", () => {
+test("marks a problem at its own position if it has one", () => {
   const twice = { path: "", at: { line: 5, column: 3 }, message: "line 5: twice", severity: "warning" as const }
   expect(
     told(

@@ -2,7 +2,7 @@ import { isObject, type JsonObject } from "../../base/json.ts"
 import type { Checked, CheckedProblem } from "../../protocol/protocol.ts"
 import type { Finder, Place } from "./places.ts"
 
-/** Something to say about a stretch of the text. */
+/** A message attached to a range of the text. */
 export interface Mark extends Place {
   readonly severity: CheckedProblem["severity"]
   readonly message: string
@@ -10,14 +10,15 @@ export interface Mark extends Place {
   readonly note?: string
 }
 
-/** What became of each document that was applied: the server's refusal, or null. */
+/** The result of applying each document: the server's error Status, or null. */
 export type Outcomes = ReadonlyMap<number, JsonObject | null>
 
-/** Errors first where several stand on one line. */
+/** The order of marks on the same line. */
 const order = ["error", "warning", "info"] as const
 
 /**
- * The marks of a text: what the engine says it would meet, and what the server said when it was applied, each on its line and once. `find` looks places up in the same text.
+ * Merges the engine's validation problems and the server's Apply errors into marks, without duplicates. `find` locates
+ * fields in the same text.
  */
 export function marksOf(checked: Checked, outcomes: Outcomes, find: Finder): readonly Mark[] {
   const { syntax, documents } = checked
@@ -53,7 +54,10 @@ export function marksOf(checked: Checked, outcomes: Outcomes, find: Finder): rea
     .sort((a, b) => a.line - b.line || order.indexOf(a.severity) - order.indexOf(b.severity) || a.column - b.column)
 }
 
-/** A refusal names fields in its causes; without any it is about the document as a whole, and says nothing new where the engine has found errors in it. */
+/**
+ * The server's errors by field. One without causes applies to the whole document, and is omitted if validation already
+ * found errors there.
+ */
 function refusals(
   status: JsonObject | null,
   known: readonly CheckedProblem[],
@@ -71,7 +75,7 @@ function refusals(
   }))
 }
 
-/** As Kubernetes prints it: the field, then what is wrong with it; messages that name it themselves stay as they are. */
+/** Prefixes a message with its field, as Kubernetes does, unless it already names the field. */
 const told = (path: string, message: string): string => (message.includes(path) ? message : `${path}: ${message}`)
 
 const textOf = (value: unknown): string => (typeof value === "string" ? value : "")

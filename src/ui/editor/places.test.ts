@@ -27,7 +27,7 @@ data:
 `
 const lines = text.split("\n")
 
-/** What the mark of a path covers, with its line: the reader sees no more of it. */
+/** The line number and text that the mark for a path covers. */
 function marked(path: string, document = 1): string {
   const { line, column, endColumn } = findPlaces(text)(document, path)
   return `${line}: ${lines[line - 1]?.slice(column - 1, endColumn - 1)}`
@@ -42,7 +42,7 @@ test.each([
   ["spec.template.spec.containers[1].image", "15: busybox"],
   ["spec.template.spec.containers[1]", "15: name"],
   ["spec.template.spec.containers.name", "13: nginx"],
-])("the field %s is marked where it stands", (path, place) => {
+])("marks the field %s at its position", (path, place) => {
   expect(marked(path)).toBe(place)
 })
 
@@ -52,18 +52,18 @@ test.each([
   ["spec.template.spec.containers[0].ports[0].containerPort", "13: name"],
   ["spec.template.spec.containers[7].name", "12: containers"],
   ["", "2: apiVersion"],
-])("of %s, which is not there, the nearest field above it is marked", (path, place) => {
+])("marks the nearest ancestor of the missing field %s", (path, place) => {
   expect(marked(path)).toBe(place)
 })
 
-test("a document after another is found by the line on which it begins, and keys may hold dots", () => {
+test("finds a later document by its first line, and supports keys with dots", () => {
   expect(marked("data[index.html]", 17)).toBe("20: |")
   expect(marked("data.index.html", 17)).toBe("20: |")
   expect(marked("data.list", 17)).toBe("23: list")
   expect(marked("kind", 17)).toBe("18: ConfigMap")
 })
 
-test("a text that is no YAML at all still has a place", () => {
+test("returns a position even for invalid YAML", () => {
   expect(findPlaces("\n  {{{")(1, "spec")).toMatchObject({ line: 2 })
   expect(findPlaces("")(1, "spec")).toEqual({ line: 1, column: 1, endColumn: 2 })
 })

@@ -2,19 +2,20 @@ import { isMap, isScalar, isSeq, parseDocument, type Node, type Pair } from "yam
 import { normalizeYaml } from "../../base/yaml-normalize.ts"
 import { splitDocuments } from "../../base/yaml-split.ts"
 
-/** A stretch of one line; lines and columns count from 1, and `endColumn` is the first one after it. */
+/** A range within one line. Lines and columns are 1-based, and `endColumn` is exclusive. */
 export interface Place {
   readonly line: number
   readonly column: number
   readonly endColumn: number
 }
 
-/** Finds a field of a document by Kubernetes' path. `line` is the one on which the document's text begins, after its `---`. */
+/** Locates a field of a document by its Kubernetes field path. `line` is the document's first line, after its `---`. */
 export type Finder = (line: number, path: string) => Place
 
 /**
- * Where in a text the fields are that messages name. Each document is read once, when it is first asked for. A field that is not there is said of the nearest one
- * above it that is: "spec.selector: Required value" stands at `spec`. Loaded only when there is something to mark.
+ * Locates the fields that messages refer to. Each document is parsed once, on first use. A missing field maps to its
+ * nearest existing ancestor:
+ * "spec.selector: Required value" is marked at `spec`. This module is loaded only when there is something to mark.
  */
 export function findPlaces(text: string): Finder {
   const sources = new Map(splitDocuments(text).map((document) => [document.line, document.text]))
@@ -69,12 +70,12 @@ function firstText(lines: readonly string[], starts: readonly number[]): number 
   return index < 0 ? 0 : (starts[index] ?? 0) + (lines[index]?.search(/\S/) ?? 0)
 }
 
-/** Follows the path as far as it leads; `above` is what to mark where it leads no further. */
+/** Follows the path as far as possible. `above` is the range to mark if it goes no further. */
 function walk(node: unknown, path: readonly string[], above: Range): Range {
   const [segment, ...rest] = path
   if (segment === undefined) return isScalar(node) && node.value !== null ? rangeOf(node) : above
   if (isSeq(node) && !/^\d+$/.test(segment)) {
-    // Go's type errors name fields of lists without saying which item: the first that has the field.
+    // Go's type errors omit list indexes, so use the first item that has the field.
     const item = node.items.find((each) => isMap(each) && pairOf(each.items, path).pair) ?? node.items[0]
     return item === undefined ? above : walk(item, path, above)
   }
@@ -89,7 +90,10 @@ function walk(node: unknown, path: readonly string[], above: Range): Range {
   return after.length === 0 && !isScalar(pair.value) ? key : walk(pair.value, after, key)
 }
 
-/** The entry that the path goes on with. Keys may hold dots ("index.html"), so the longest that fits counts; of keys written twice the last one, as everywhere in Kubernetes. */
+/**
+ * The map entry for the next part of the path. Keys may contain dots ("index.html"), so the longest match wins. Of
+ * duplicate keys the last wins, as in Kubernetes.
+ */
 function pairOf(
   items: readonly Pair[],
   path: readonly string[],
@@ -102,7 +106,9 @@ function pairOf(
   return { pair: undefined, after: [] }
 }
 
-/** "spec.containers[0].ports[name]" → spec, containers, 0, ports, name. What stands in brackets is one segment, dots or not. */
+/**
+ * "spec.containers[0].ports[name]" → spec, containers, 0, ports, name. Text in brackets is one segment, even with dots.
+ */
 function segmentsOf(path: string): string[] {
   return [...path.matchAll(/\[([^\]]*)\]|[^.[\]]+/g)].map(([whole, inner]) =>
     (inner ?? whole).replace(/^"(.*)"$/, "$1"),

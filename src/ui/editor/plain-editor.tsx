@@ -14,11 +14,14 @@ const looks: Readonly<Record<Piece["type"], string>> = {
   comment: "text-muted italic",
 }
 
-/** Longer texts are shown without colours: their lines would cost more than they tell. */
+/** Longer texts are not highlighted, because rendering them would be too slow. */
 const colouredCharactersMax = 60_000
 const rowPixels = 18
 
-/** A field of text with the same colours and marks as the large editor: there at once, and all there is on small screens. Tab leaves it, as it leaves every field. */
+/**
+ * A textarea with the same highlighting and marks as Monaco. It is available immediately, and is the only editor on
+ * small screens. Tab moves focus as usual.
+ */
 export function PlainEditor() {
   const t = useText()
   const text = useDraft((state) => state.text)
@@ -98,7 +101,7 @@ const Gutter = memo(function Gutter({ rows, marks }: { readonly rows: number; re
   )
 })
 
-/** How grave a mark is: an error a cross, a warning a triangle, a note a ring. */
+/** The icon for a severity: a cross for an error, a triangle for a warning and a ring for a note. */
 export function MarkSign({ severity }: { readonly severity: Mark["severity"] }) {
   return (
     <svg
@@ -124,7 +127,7 @@ export function MarkSign({ severity }: { readonly severity: Mark["severity"] }) 
   )
 }
 
-/** Columns are as wide as a digit, the font being what it is. */
+/** Positioned in `ch` units, since the font is monospaced. */
 function Underline({ mark: { line, column, endColumn, severity } }: { readonly mark: Mark }) {
   return (
     <span
@@ -140,7 +143,7 @@ function Underline({ mark: { line, column, endColumn, severity } }: { readonly m
   )
 }
 
-/** Puts the cursor on a line of the field and brings it into view. */
+/** Moves the cursor to a line and scrolls it into view. */
 function showLine(field: HTMLTextAreaElement | null, line: number, column: number): void {
   if (!field) return
   const before =

@@ -6,10 +6,10 @@ import { MarkSign } from "./plain-editor.tsx"
 import { reveal } from "./reveal.ts"
 import { groupMarks, type MarkGroup } from "./group-marks.ts"
 
-/** More than these nobody reads before mending the first. */
+/** The most problems listed. */
 const shownMax = 50
 
-/** What there is to say about the text, in words, each leading to its line. */
+/** The list of problems in the text. Each links to its line. */
 export function Problems({ compact }: { readonly compact: boolean }) {
   const marks = useDraft((state) => state.marks)
   if (!useDraft(isManifest)) return null

@@ -5,7 +5,7 @@ import { useText } from "../text.ts"
 import { Press, Strip } from "../widgets/strip.tsx"
 import { draft, useDraft } from "./draft.ts"
 
-/** What the last apply printed, or why it prints nothing yet. */
+/** The output of the last Apply, or why there is none yet. */
 export function Result() {
   const t = useText()
   const applied = useDraft((state) => state.applied)

@@ -2,13 +2,13 @@ type Reveal = (line: number, column: number) => void
 
 const listeners = new Set<Reveal>()
 
-/** Hears when a place of the text is to be shown: whichever editor is open does so. */
+/** Subscribes the open editor to requests to show a position in the text. */
 export function onReveal(listener: Reveal): () => void {
   listeners.add(listener)
   return () => listeners.delete(listener)
 }
 
-/** Puts the cursor at a place of the text and brings it into view. */
+/** Moves the cursor to a position in the text and scrolls it into view. */
 export function reveal(line: number, column: number): void {
   for (const listener of listeners) listener(line, column)
 }

@@ -4,7 +4,7 @@ import { useText } from "../text.ts"
 import { draft, useDraft } from "./draft.ts"
 import { giveUp, saveTask } from "./task.ts"
 
-/** Says for whom the text is written, where somebody waits for it, and hands it over. */
+/** Shown while a terminal command waits for the text. It names the file and has the Save and Cancel buttons. */
 export function TaskBar() {
   const t = useText()
   const task = useDraft((state) => state.task)

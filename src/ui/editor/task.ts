@@ -3,7 +3,10 @@ import { openTerminal } from "../terminal/tabs.ts"
 import { bufferText, draft, noFeedback } from "./draft.ts"
 import { focusEditor } from "./reveal.ts"
 
-/** Has the reader edit a text for somebody who waits for it: gives what they saved, or null where they gave up. What they were writing comes back after. */
+/**
+ * Opens a text for editing on behalf of a command. Resolves to the saved text, or null if the user cancels. The
+ * previous text returns afterwards.
+ */
 export function editText(
   name: string,
   text: string,
@@ -22,7 +25,7 @@ export function editText(
   return { text: answer, close: () => done(null) }
 }
 
-/** Hands the text over, as it is now. */
+/** Returns the current text to the waiting command. */
 export const saveTask = (): void => finish(draft.getState().text)
 
 export const giveUp = (): void => finish(null)

@@ -2,7 +2,7 @@ import { useText } from "../text.ts"
 import { draft, useDraft } from "./draft.ts"
 import { bytesMax, documentsMax, megabytes } from "./limits.ts"
 
-/** Says what was not taken in, and that nothing is lost. */
+/** Reports that a text was rejected for its size, and that the current text is unchanged. */
 export function TooMuchStrip() {
   const t = useText()
   const refused = useDraft((state) => state.refused)

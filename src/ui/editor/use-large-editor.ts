@@ -6,16 +6,17 @@ import type { MonacoEditor } from "./monaco/monaco-editor.tsx"
 
 type Large = typeof MonacoEditor
 
-/** A reader who has not touched anything for so long will not notice that the browser is busy for a moment. */
+/** After this long without input, the user is unlikely to notice a brief stall. */
 const restMillis = 4_000
 const pauseMillis = 800
 
-/** Once loaded it is there at once, whenever the editor is opened again. */
+/** Cached after the first load, so that reopening the editor is instant. */
 let kept: { readonly Large: Large; readonly cursor: undefined } | undefined
 
 /**
- * The large editor, once it is loaded: on the reader's first move towards the editor, or when both rest after the cluster's first beat; never while hops are followed, whose pace it
- * would break. Until then, and on small screens always, there is the plain one.
+ * Loads Monaco when the user first moves towards the editor, or once the cluster is running and the user is idle.
+ * It is not preloaded during slow motion, which it would disturb. Until then, and always on small screens, the plain
+ * editor is used.
  */
 export function useLargeEditor(compact: boolean): {
   readonly Large: Large | undefined
@@ -50,7 +51,7 @@ export function useLargeEditor(compact: boolean): {
 
 const touches = ["pointermove", "pointerdown", "wheel", "keydown"] as const
 
-/** Calls once the reader has done nothing for a while. Gives how to forget it. */
+/** Calls back once the user has been idle for a while. Returns a function that cancels it. */
 function atRest(callback: () => void): () => void {
   let timer = setTimeout(callback, restMillis)
   const touched = (): void => {
@@ -64,7 +65,7 @@ function atRest(callback: () => void): () => void {
   }
 }
 
-/** Comes when nobody has written anything for a moment: a change of editors in the middle of a word would lose letters. */
+/** Resolves when typing pauses. Switching editors in the middle of a word would lose keystrokes. */
 function pauseInWriting(): Promise<void> {
   return new Promise((resolve) => {
     if (cursorOf(document.activeElement) === undefined) return resolve()
@@ -80,7 +81,7 @@ function pauseInWriting(): Promise<void> {
   })
 }
 
-/** Where someone is writing in the plain field, so that the large one goes on there. */
+/** The cursor position if the plain editor has focus, so that Monaco can continue there. */
 const cursorOf = (element: Element | null): number | undefined =>
   element instanceof HTMLTextAreaElement && element.dataset["testid"] === "editor-field"
     ? element.selectionStart

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { readAddress } from "./address.ts"
 
-test("a frame shows what its address says", () => {
+test("reads the options from the frame's URL fragment", () => {
   const manifest = "kind: Pod\nmetadata: {name: a&b}"
   const wanted = new URLSearchParams({
     seed: "7",
@@ -24,7 +24,7 @@ test("a frame shows what its address says", () => {
   })
 })
 
-test("what an address leaves out, or says wrongly, is as usual", () => {
+test("uses defaults for missing or invalid options", () => {
   const usual = readAddress("")
   expect(usual).toMatchObject({
     seed: 1,
@@ -38,11 +38,11 @@ test("what an address leaves out, or says wrongly, is as usual", () => {
     expect(readAddress(`#seed=${seed}&theme=__proto__&panes=constructor,<b>&link=&manifest=`)).toEqual(usual)
 })
 
-test("an author may leave out everything below the picture", () => {
+test("allows hiding all panes below the diagram", () => {
   expect(readAddress("#panes=none").panes).toEqual([])
 })
 
-test("a lesson or a scenario comes with the pane that shows it", () => {
+test("adds the lesson pane for a lesson or scenario, unless panes are listed", () => {
   expect(readAddress("#lesson=silent-node")).toMatchObject({
     lesson: "silent-node",
     panes: ["lesson", "events", "terminal", "editor", "details", "traffic"],

@@ -3,14 +3,17 @@ import { latestProfile } from "../../protocol/time.ts"
 import { diagramViews } from "../../lessons/contract.ts"
 import { themes, tabs, type Tab, type Theme } from "../state/settings.ts"
 
-/** What the page around an embed wants to be shown: it says so in the fragment of the frame's address, which no server ever sees. */
+/**
+ * The host page's options for an embed. They are passed in the fragment of the frame's URL, which is never sent to a
+ * server.
+ */
 export interface Wanted {
   readonly seed: number
   readonly theme: Theme
   readonly language: string
-  /** A manifest that is applied when the cluster has begun. */
+  /** A manifest to apply once the cluster has started. */
   readonly manifest: string | undefined
-  /** A link to a moment, as the page's own "Share" gives it. */
+  /** A link created with the page's Share button. */
   readonly link: string | undefined
   /** The text of a recording file. */
   readonly recording?: string | undefined
@@ -20,24 +23,29 @@ export interface Wanted {
   readonly profile?: number | undefined
   /** Whether the element holds the state of a frame that it unloaded. */
   readonly restore?: true | undefined
-  /** A lesson, by its name. */
+  /** The name of a lesson. */
   readonly lesson: string | undefined
-  /** A scenario: the name of one that comes with the page, or its text. */
+  /** The name of a built-in scenario, or a scenario's text. */
   readonly scenario: string | undefined
   /** The URL of the lesson or scenario, whose files the element fetches for the frame. */
   readonly source?: string | undefined
   /** The ID of the diagram view to open with. */
   readonly view?: ClusterView | undefined
-  /** What is offered below the picture; the first one is open. */
+  /** The panes below the diagram. The first is open. */
   readonly panes: readonly Tab[]
-  /** The origin of the page around it: the only one that is told anything, and listened to. Without one the frame keeps to itself. */
+  /**
+   * The host page's origin, the only one that the frame exchanges messages with. Without it, the frame sends and
+   * accepts none.
+   */
   readonly host: string | undefined
 }
 
 const panesUsual: readonly Tab[] = ["events", "terminal", "editor", "details", "traffic"]
 const seedMax = 2 ** 31 - 1
 
-/** Reads the fragment of a frame's address. What it can't make out counts as not said: an embed always shows something. */
+/**
+ * Parses the fragment of a frame's URL. Invalid values fall back to defaults, so that an embed always shows something.
+ */
 export function readAddress(fragment: string): Wanted {
   const said = new URLSearchParams(fragment.replace(/^#/, ""))
   const text = (name: string): string | undefined => said.get(name) || undefined

@@ -12,15 +12,15 @@ import { Windows } from "../layout/dialogs.tsx"
 
 interface Props {
   readonly panes: readonly Tab[]
-  /** Begins anew. */
+  /** Restarts the embed. */
   readonly reset: () => void
-  /** Opens the moment that is shown in a tab of its own; undefined where the frame may not. */
+  /** Opens the current state in a new tab; undefined if the frame is not allowed to. */
   readonly leave: (() => void) | undefined
 }
 
-/** The page within somebody else's: the picture, time, and what its author offers below. */
+/** The embedded page: the diagram, the timeline, and the panes that its author chose. */
 export function EmbeddedApp({ panes, reset, leave }: Props) {
-  // What the reader asks for is shown, though the author left it out.
+  // Also show a pane that the user opens, even if the author left it out.
   const sheet = useSettings((state) => state.sheet)
   const tabs = panes.length === 0 || panes.includes(sheet) ? panes : [...panes, sheet]
   return (

@@ -4,7 +4,7 @@ import { connect } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { heedAttention } from "./attention.ts"
 
-test("time stands while nobody sees the embed, and goes on as it went: at its speed, and following", () => {
+test("pauses while the embed is out of sight, then resumes with the same speed and following", () => {
   const orders: Order[] = []
   let see: (entries: readonly { readonly isIntersecting: boolean }[]) => void = () => undefined
   let turnPage = (): void => undefined
@@ -45,7 +45,7 @@ test("time stands while nobody sees the embed, and goes on as it went: at its sp
     { type: "follow", on: true },
   ])
 
-  // Who stopped the clock finds it stopped; and what begins while the tab is hidden waits.
+  // A paused embed stays paused, and playback that starts in a hidden tab is paused.
   document.hidden = true
   turnPage()
   document.hidden = false

@@ -6,7 +6,7 @@ let held: { readonly following: boolean } | undefined
 
 export const runsWhenSeen = (): boolean => held !== undefined || world.getState().playing
 
-/** Time stands while nobody can see the embed, and goes on as it went when somebody does. */
+/** Pauses while the embed is out of sight, and resumes as before when it is visible again. */
 export function heedAttention(): void {
   let inView = true
   const look = (): void => {
@@ -27,7 +27,7 @@ export function heedAttention(): void {
     look()
   }).observe(document.documentElement)
   document.addEventListener("visibilitychange", look)
-  // A world may begin, or a manifest come, while nobody looks.
+  // Playback may start while the embed is hidden, when a world boots or a manifest arrives.
   world.subscribe(({ playing }, before) => {
     if (playing !== before.playing) look()
   })

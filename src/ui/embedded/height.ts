@@ -1,10 +1,13 @@
 import { tell } from "../state/announcements.ts"
 
-/** Narrower than this the machines lie one below the other, and want room for it. */
+/** Below this width the machines are stacked vertically and need more height. */
 const narrow = 560
 const heights = { usual: 480, high: 680 } as const
 
-/** Tells the page around how high the embed would like to be at its width; `reads`: there is much to read below the picture. */
+/**
+ * Reports the embed's preferred height to the host page. `hasLongText` means that the pane below the diagram needs more
+ * room.
+ */
 export function keepHeight(reads: boolean): void {
   let told = 0
   const look = (): void => {

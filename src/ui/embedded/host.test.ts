@@ -3,14 +3,14 @@ import type { ClusterOrder } from "../../protocol/embed.ts"
 import { orderFrom } from "./host.ts"
 
 const host = { window: {}, origin: "https://docs.example" }
-/** What becomes of a message that travelled as the browser has messages travel: as a copy. */
+/** Parses a message after cloning it, as `postMessage` does. */
 const said = (data: unknown, from: Partial<{ source: unknown; origin: string }> = {}): ClusterOrder | undefined =>
   orderFrom(
     { source: host.window as Window, origin: host.origin, data: structuredClone(data), ...(from as object) },
     host,
   )
 
-test("the page around an embed is obeyed", () => {
+test("accepts commands from the host page", () => {
   for (const order of [
     { type: "reset" },
     { type: "theme", theme: "dark" },
@@ -20,7 +20,7 @@ test("the page around an embed is obeyed", () => {
     expect(said({ orrery: 1, ...order })).toEqual(order)
 })
 
-test("nobody else is obeyed: another window, another origin, another version", () => {
+test("ignores messages from another window, origin or protocol version", () => {
   const order = { orrery: 1, type: "reset" }
   expect(said(order, { source: {} })).toBeUndefined()
   for (const origin of [
@@ -34,7 +34,7 @@ test("nobody else is obeyed: another window, another origin, another version", (
   for (const orrery of [undefined, 0, 2, "1", true]) expect(said({ ...order, orrery })).toBeUndefined()
 })
 
-test("what is no order is passed over, whatever it is", () => {
+test("ignores any message that is not a valid command", () => {
   for (const data of [
     undefined,
     null,
@@ -62,7 +62,7 @@ test("what is no order is passed over, whatever it is", () => {
   for (const order of wrong) expect(said({ orrery: 1, ...order })).toBeUndefined()
 })
 
-test("a message leaves nothing but what is known, and no trace in the prototypes", () => {
+test("copies only known fields from a message, and does not pollute prototypes", () => {
   const hostile: unknown = JSON.parse(
     '{"orrery":1,"type":"theme","theme":"dark","__proto__":{"polluted":true},"constructor":{"prototype":{"polluted":true}},"more":1}',
   )

@@ -4,18 +4,18 @@ import type { SnapshotMessage } from "../../protocol/embed-snapshot.ts"
 import { onNews } from "../state/announcements.ts"
 import { readOrder } from "./orders.ts"
 
-/** A page in a sandbox has no origin that could be named, and is known by its window alone. */
+/** The origin of a sandboxed page. It cannot be targeted by name, so such a host is identified only by its window. */
 const nameless = "null"
 
 type Heard = Pick<MessageEvent<unknown>, "source" | "origin" | "data">
 
-/** What the page around asks; undefined where it is somebody else who speaks, or nothing that an embed knows. */
+/** Parses a command from the host page. Undefined if the message has another sender or is not a known command. */
 export const orderFrom = (
   { source, origin, data }: Heard,
   host: { readonly window: unknown; readonly origin: string },
 ): ClusterOrder | undefined => (source === host.window && origin === host.origin ? readOrder(data) : undefined)
 
-/** Tells the page around this one, at `origin`, what there is to know, and obeys it. Nobody else is told or heard. */
+/** Exchanges events and commands with the host page at `origin`, and with no other window. */
 export function converse(
   origin: string,
   obey: (order: ClusterOrder) => void,

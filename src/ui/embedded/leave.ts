@@ -3,7 +3,10 @@ import { refuse } from "../engine/world.ts"
 import { whyRefused } from "../text.ts"
 import { isSandboxed, visit } from "../state/visit.ts"
 
-/** How to open the moment that is shown in a tab of its own, where there is the whole page around it; undefined in a sandbox, which opens nothing. */
+/**
+ * Returns a function that opens the current state in a new tab with the full page. Undefined in a sandbox, which cannot
+ * open tabs.
+ */
 export function leaving(engine: EngineHandle): (() => void) | undefined {
   if (isSandboxed()) return undefined
   engine.listen((answer) => {

@@ -2,10 +2,12 @@ import { isObject } from "../../base/json.ts"
 import type { ClusterOrder } from "../../protocol/embed.ts"
 import { themes } from "../state/settings.ts"
 
-/** The latest moment that may be asked for: a day. Whoever asks for it has the reader's machine run it. */
+/** The latest time that a host page may seek to: one day. The reader's machine has to simulate all of it. */
 const secondsMax = 86_400
 
-/** What a message of the page around it asks; undefined where it is nothing that an embed knows. Only what is known is taken over, and none of it is trusted. */
+/**
+ * Validates an untrusted message from the host page, copying only known fields. Undefined if it is not a known command.
+ */
 export function readOrder(message: unknown): ClusterOrder | undefined {
   if (!isObject(message) || message["orrery"] !== 1) return undefined
   const { type, theme, seconds, manifest } = message

@@ -17,7 +17,7 @@ export interface Loop {
 const leadIn = seconds(2)
 /** A longer recording plays faster, so that one round takes this long. */
 const roundMax = seconds(30)
-/** The last picture stays for this long before the next round. */
+/** The last frame stays for this long before the next round. */
 const holdMillis = 2_000
 
 interface Playback {
@@ -39,7 +39,7 @@ export function loopOf({ branches, now }: Pick<Saved, "branches" | "now">): Loop
   return { from, to: now, speed: Math.max(1, (now - from) / roundMax) }
 }
 
-/** Plays the recording that the engine opens over and over. With reduced motion, it waits on its last picture. */
+/** Plays the opened recording in a loop. With reduced motion, it stays on the last frame. */
 export function playInLoop(
   engine: EngineHandle,
   paused = matchMedia("(prefers-reduced-motion: reduce)").matches,

@@ -24,7 +24,7 @@ import { playInLoop } from "./playback.ts"
 import { markUsed, takeSnapshot, type Snapshot } from "./snapshot.ts"
 import { applyText, inTurn, openWanted, showMoment } from "./world.ts"
 
-/** Shows a cluster within somebody else's page, as that asks for it in the frame's address. */
+/** Starts an embedded cluster with the options in the frame's URL. */
 export async function startEmbed(engine: EngineHandle): Promise<void> {
   const root = document.getElementById("root")
   if (!root) throw new Error("the frame has no element with the id root")

@@ -9,7 +9,7 @@ import { keeping } from "../keep/keeping.ts"
 import { readAddress } from "./address.ts"
 import { openWanted } from "./world.ts"
 
-test("an embed whose engine stood still goes on from where it was lately, and does not apply its manifest twice", async () => {
+test("an embed whose engine hung resumes from its last save, and does not apply its manifest twice", async () => {
   vi.stubGlobal("requestAnimationFrame", () => 0)
   const engine = new SilentEngine()
   connect(engine.handle)

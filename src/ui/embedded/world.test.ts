@@ -7,7 +7,7 @@ import { draft } from "../editor/draft.ts"
 import { settings } from "../state/settings.ts"
 import { applyText } from "./world.ts"
 
-test("a manifest that is too much for the editor, or that is refused, is not passed over: the editor shows what is wrong", async () => {
+test("shows the editor with the error if a manifest is too large or is refused", async () => {
   vi.stubGlobal("requestAnimationFrame", () => 0)
   const engine = new SilentEngine()
   connect(engine.handle)
@@ -29,7 +29,7 @@ test("a manifest that is too much for the editor, or that is refused, is not pas
   await expect.poll(() => settings.getState()).toMatchObject({ panel: "editor" })
 })
 
-test("manifests that a page hands over at once are applied one after the other", async () => {
+test("applies manifests from the host page one at a time", async () => {
   vi.stubGlobal("requestAnimationFrame", () => 0)
   const engine = new SilentEngine()
   const { orders } = engine

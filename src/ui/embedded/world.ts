@@ -15,14 +15,14 @@ import { whyRefused } from "../text.ts"
 import type { Wanted } from "./address.ts"
 import { restoreInterface, type Session } from "./snapshot.ts"
 
-/** Opens what the address asks for, or the session of the frame before. Returns the function that resets the embed. */
+/** Opens what the options specify, or the session of the previous frame. Returns the function that resets the embed. */
 export function openWanted(engine: EngineHandle, wanted: Wanted, session?: Session): () => void {
   const { seed, manifest, link, recording, lesson, scenario } = wanted
   let restoring = session
-  /** A world that has booted, and is still on its way to where it begins. */
+  /** Whether a world has booted and is still fast-forwarding to its start. */
   let coming = false
   let isNew = true
-  /** As it was lately: an embed leaves nothing behind, but goes on from there when its engine stood still. */
+  /** The latest save, in memory only. An embed stores nothing, but resumes from this if its engine hangs. */
   let good: Saved | undefined
   const begin = (): void => {
     beginnings++
@@ -36,14 +36,14 @@ export function openWanted(engine: EngineHandle, wanted: Wanted, session?: Sessi
     if (answer.type === "booted") {
       coming = true
       keeping.setState({ until: answer.until })
-      // One that goes on after a failure has the manifest already.
+      // A world that is resumed after a failure already has the manifest.
       isNew = !restoring && (answer.until === undefined || (link ?? recording) !== undefined)
       if (isNew) good = undefined
-      // A manifest is applied at the same instant whenever the embed is opened, so that its Pods have the same names each time.
+      // Pause, so that the manifest is applied at the same instant on every load and its Pods get the same names.
       if (manifest !== undefined && isNew) pace(false, 1)
     }
     if (answer.type === "replaced") {
-      // What was on its way to a moment may stand still there each time.
+      // If the engine hung during a replay, it might hang there again.
       const { until } = keeping.getState()
       keeping.setState({ until: undefined })
       if (until !== undefined) return openEmpty(wanted)
@@ -77,7 +77,9 @@ export function openWanted(engine: EngineHandle, wanted: Wanted, session?: Sessi
   return begin
 }
 
-/** A lesson or a scenario from its beginning; where there is none of that name there is a cluster all the same, and those that there are. */
+/**
+ * Starts a lesson or scenario. If it cannot be opened, the embed still shows a cluster and the list of available ones.
+ */
 async function openPlay(wanted: Wanted): Promise<void> {
   showTab("lesson")
   const message = await (await import("./content.ts")).startContent(wanted)
@@ -88,7 +90,10 @@ async function openPlay(wanted: Wanted): Promise<void> {
   if (!wanted.scenario?.includes("\n")) refuse({ message })
 }
 
-/** What was wanted can't be opened: the page around is told, and goes on with the cluster that there is, or with an empty one. */
+/**
+ * Reports to the host page that the content could not be opened, and continues with the current cluster or an empty
+ * one.
+ */
 function doWithout(wanted: Wanted, message: string): void {
   const { booted } = world.getState()
   tell({ type: "failed", message })
@@ -103,24 +108,29 @@ const hasBegun = ({ now, skipping }: World): boolean => now > 0 && !skipping
 let asked: Promise<unknown> = Promise.resolve()
 let beginnings = 0
 
-/** Does what the page around asks once all that it asked before is done, however that went; not if the cluster has begun anew since. */
+/**
+ * Queues a host page's command behind earlier ones, whether or not they succeed. It is dropped if the embed is reset
+ * first.
+ */
 export function inTurn(action: () => Promise<unknown>): void {
   const meant = beginnings
   asked = asked.catch(() => undefined).then(() => meant === beginnings && action())
 }
 
-/** Shows another moment, also one that is still to come. */
+/** Seeks to a time, which may be in the future. */
 export function showMoment(engine: EngineHandle, at: Micros): void {
   inTurn(() => {
     engine.order({ type: "seek", at, beyond: true })
-    // Orders are obeyed one after the other: with this answer the world is on its way, and deeds wait until it is there.
+    // Requests are handled in order, so this response means that the seek has started. Later actions wait until it
+    // arrives.
     return save()
   })
 }
 
 /**
- * Writes a manifest into the editor, applies it, and follows what comes of it, though time stood still. Of several each waits for the one before.
- * The editor says what is wrong with one, and is shown then.
+ * Puts a manifest in the editor, applies it and follows its effects, resuming playback if necessary. Manifests are
+ * applied one at a time.
+ * If one has errors, the editor opens and shows them.
  */
 export function applyText(manifest: string): void {
   inTurn(async () => {

@@ -31,7 +31,7 @@ beforeEach(() => {
 const lastOf = <T extends Order["type"]>(type: T): Extract<Order, { type: T }> =>
   orders.findLast((order) => order.type === type) as Extract<Order, { type: T }>
 
-test("what a line prints comes back to who ran it, whatever else runs", async () => {
+test("routes each command's output to its caller while several run", async () => {
   const first = run("kubectl apply -f -", "kind: Pod")
   const { run: name } = lastOf("run")
   const second = run("kubectl delete pod web")
@@ -64,7 +64,7 @@ test("what a line prints comes back to who ran it, whatever else runs", async ()
   expect(await second).toMatchObject({ stdout: "pod deleted\n", exit: 0 })
 })
 
-test("checks and peeks find who asked, by number", async () => {
+test("matches check and peek responses to their callers by ID", async () => {
   const checks = [check("a: 1"), check("a: 2")]
   const [first, second] = orders.filter((order) => order.type === "check")
   const peeked = peek("kubectl describe pod web")
@@ -75,7 +75,7 @@ test("checks and peeks find who asked, by number", async () => {
   expect((await peeked)?.text).toBe("Name: web")
 })
 
-test("another world begins with nothing, and ends what was asked of the one before", async () => {
+test("opening another world resets the store and ends pending requests", async () => {
   const asking = [run("kubectl get pods"), check(""), peek("kubectl get pods")]
   world.setState({ eventsHandled: 5 })
   openWorld(9, { nodes: 5 })
@@ -85,7 +85,7 @@ test("another world begins with nothing, and ends what was asked of the one befo
   expect(world.getState()).toMatchObject({ eventsHandled: 0, booted: { seed: 9 } })
 })
 
-test("what is saved is told to who asked for it, though another world has come meanwhile", async () => {
+test("resolves save requests even after another world has opened", async () => {
   const saving = [save(), save()]
   const [first, second] = orders.filter((order) => order.type === "save")
   tell({ ...booted, seed: 9 })
@@ -96,7 +96,7 @@ test("what is saved is told to who asked for it, though another world has come m
   expect((await Promise.all(saving)).map((saved) => saved?.seed)).toEqual([1, 2])
 })
 
-test("what components watch is asked for with each frame until they end it", () => {
+test("requests watched keys with each frame until they are unwatched", () => {
   const end = watch("pods/default/web", "logs/default/web/nginx")
   picture()
   expect(asked.at(-1)).toEqual(["pods/default/web", "logs/default/web/nginx"])
@@ -105,7 +105,7 @@ test("what components watch is asked for with each frame until they end it", () 
   expect(asked.at(-1)).toEqual([])
 })
 
-test("what the learner does is followed, until following is turned off", () => {
+test("follows a learner's action until following is turned off", () => {
   act({ type: "host/crash", host: "node-1" })
   follow(false)
   expect(orders.slice(-2)).toEqual([

@@ -29,14 +29,17 @@ import { merge, newWorld, onlyTimePassed, refuse, world, type World } from "./wo
 import type { DiagramRequest } from "../../protocol/diagram.ts"
 import { laptopFiles, updateFiles } from "./laptop-files.ts"
 
-/** The page's one engine. Frames go to the store of the world and, where only the canvas wants them, to `traffic` and `clock`. */
+/**
+ * The page's connection to its engine. Frames update the world store; data that only the canvas needs goes to `traffic`
+ * and `clock`.
+ */
 export const traffic = new Traffic()
 export const clock = new ModelClock()
 
 const questions = new Questions()
 const frameListeners = new Set<() => void>()
 let handle: EngineHandle | undefined
-/** What components want to see, besides what the selection tells. */
+/** The keys that components watch, in addition to those of the selection. */
 const wishes = new Set<{ readonly keys: readonly string[] }>()
 let watched: readonly string[] = []
 let diagram: DiagramRequest | undefined
@@ -53,7 +56,9 @@ function isBooting(): boolean {
   return skipping && now < headStart
 }
 
-/** Hears what the engine says, and asks it for frames. What is ordered shows at once. */
+/**
+ * Listens to the engine and starts requesting frames. Every request triggers a frame, so that its effect shows at once.
+ */
 export function connect(engine: EngineHandle): void {
   engine.listen(hear)
   handle = {
@@ -66,14 +71,17 @@ export function connect(engine: EngineHandle): void {
   looks.soon()
 }
 
-/** Opens another world, in place of the one that is open. A topology that can't be is refused, and the world stays. `start`: where it is run at once. */
+/**
+ * Replaces the open world with a new one. An invalid topology is refused, and the world stays. `start` is the initial
+ * fast-forward.
+ */
 export const openWorld = (seed: number, topology: JsonObject, start?: Run): void =>
   handle?.order({ type: "boot", seed, topology, ...(start && { start }) })
 
-/** Opens a world that was saved or sent, in place of the one that is open. */
+/** Replaces the open world with a saved or shared one. */
 export const openSource = (from: Source): void => handle?.order({ type: "open", from })
 
-/** Calls after each frame, when the stores hold it. */
+/** Calls the listener after each frame, once the stores are updated. */
 export function onFrame(listener: () => void): () => void {
   frameListeners.add(listener)
   return () => frameListeners.delete(listener)
@@ -84,32 +92,32 @@ export function pace(playing: boolean, speed: number): void {
   handle?.order({ type: "pace", playing, speed })
 }
 
-/** Runs or stops; what runs ahead stops too. */
+/** Toggles playback. It also stops a skip. */
 export function togglePlaying(): void {
   const { playing, skipping, speed } = world.getState()
   pace(!playing && !skipping, speed)
 }
 
-/** So many steps of the scale faster, or slower where negative. */
+/** Changes the speed by this many steps of the scale; negative is slower. */
 export const accelerate = (places: number): void =>
   pace(world.getState().playing, speedAway(world.getState().speed, places))
 
-/** Shows another moment, of this branch or of another one, and stops there. */
+/** Moves to another time on this or another branch, and pauses. */
 export const seek = (at: Micros, branch?: number): void =>
   handle?.order({ type: "seek", at, ...(branch === undefined ? {} : { branch }) })
 
-/** Begins a branch at the moment that is shown, in which what came after has not happened. */
+/** Starts a branch at the current time, without the later inputs. */
 export const fork = (name?: string): void => handle?.order({ type: "fork", ...(name === undefined ? {} : { name }) })
 
 export const renameBranch = (branch: number, name: string): void => handle?.order({ type: "branch/name", branch, name })
 
 export const deleteBranch = (branch: number): void => handle?.order({ type: "branch/delete", branch })
 
-/** The branch that is shown beside another one, at the present moment; undefined where the world ends before it is answered. */
+/** Compares the current branch with another at the current time. Undefined if the world closes first. */
 export const compare = async (branch: number): Promise<Compared | undefined> =>
   handle && questions.ask(handle, (id) => ({ type: "compare", id, branch }))
 
-/** What works, tried out in a copy of the moment that is shown; undefined where the world ends before it is answered. */
+/** Measures failure impact in a copy of the current state. Undefined if the world closes first. */
 export const survey = async (
   of: SurveyOrder["of"],
   more: Pick<SurveyOrder, "address" | "part"> = {},
@@ -119,14 +127,14 @@ export const step = (): void => handle?.order({ type: "step" })
 
 export const skip = (to: "interesting" | "busy"): void => handle?.order({ type: "skip", to })
 
-/** What a learner does is followed; but not what users send for him, which comes round for as long as it runs. */
+/** Performs an action and follows its effects. Traffic is not followed, because it repeats for as long as it runs. */
 export const act = (action: Action): void =>
   handle?.order({ type: "act", action, follow: !action.type.startsWith("traffic/") })
 
-/** Shows what comes of the last action hop by hop, or lets time go by as it did. */
+/** Starts or stops following the last action hop by hop. */
 export const follow = (on: boolean): void => handle?.order({ type: "follow", on })
 
-/** Runs a line of kubectl on the laptop, as the learner: it is recorded, and followed. Undefined where its world ended before it did. */
+/** Runs a command on the laptop as the learner, recorded and followed. Undefined if the world closes first. */
 export const run = async (
   line: string,
   stdin?: string,
@@ -134,52 +142,52 @@ export const run = async (
 ): Promise<Finished | undefined> =>
   handle && questions.run(handle, line, { ...how, ...(stdin === undefined ? {} : { stdin }) })
 
-/** Runs a line of a shell, and hears what it prints as it comes; gives what the line is called. */
+/** Starts a shell command and streams its output to the listener. Returns the command's ID. */
 export const startLine = (line: string, how: HowToRun, hear: Hearing): string =>
   handle ? questions.start(handle, line, how, hear) : ""
 
-/** A name for a shell that nobody used yet. */
+/** A unique name for a shell. */
 export const newName = (): string => questions.name()
 
-/** What is said to a line that runs: a line typed for it, Ctrl-C, Ctrl-D, or the text that it wanted to be edited. */
+/** Sends input to a running command: typed text, Ctrl-C, Ctrl-D, or the result of an edit or download. */
 export const tellLine = (
   order: Extract<Order, { type: "type" | "interrupt" | "eof" | "edited" | "downloaded" }>,
 ): void => handle?.order(order)
 
-/** What may stand at a place of a line; the world does not notice. */
+/** Requests completions at a position in a command line, without affecting the world. */
 export const complete = async (
   order: Omit<Extract<Order, { type: "complete" }>, "type" | "id">,
 ): Promise<Completed | undefined> => handle && questions.ask(handle, (id) => ({ type: "complete", id, ...order }))
 
-/** What YAML would meet if it were applied, or played; the world does not notice. */
+/** Validates a manifest or scenario, without affecting the world. */
 export const check = async (text: string, files?: Files): Promise<Checked | undefined> =>
   handle && questions.ask(handle, (id) => ({ type: "check", id, text, ...(files && { files }) }))
 
-/** What a line of kubectl that only reads would print now; the world does not notice. */
+/** Returns what a read-only kubectl command would print now, without affecting the world. */
 export const peek = async (line: string): Promise<Peeked | undefined> =>
   handle && questions.ask(handle, (id) => ({ type: "peek", id, line }))
 
-/** What expressions give at this moment; the world does not notice. */
+/** Evaluates expressions at the current time, without affecting the world. */
 export const evaluate = async (expressions: readonly string[]): Promise<Evaluated | undefined> =>
   handle && questions.ask(handle, (id) => ({ type: "evaluate", id, expressions }))
 
-/** Lets time run until an expression holds, for so long of it at most; `speed` times as fast as the clock, or as fast as it can. */
+/** Runs until an expression is true, for `within` at most. Runs at `speed`, or else at full speed. */
 export const until = async (when: string, within: Micros, speed?: number): Promise<Reached | undefined> =>
   handle &&
   questions.ask(handle, (id) => ({ type: "until", id, when, within, ...(speed === undefined ? {} : { speed }) }))
 
-/** Tells who directs plays something. */
+/** Sends an input to the scenario runner. */
 export const tellPlay = (input: PlayInput): void => handle?.order({ type: "play", input })
 
-/** Which lessons there are, by texts of their folders. */
+/** Lists the lessons in these files. */
 export const listLessons = async (files: Files): Promise<Listed | undefined> =>
   handle && questions.ask(handle, (id) => ({ type: "lesson/list", id, files }))
 
-/** A lesson, by the texts of its folder. */
+/** Parses a lesson from the files of its folder. */
 export const readLesson = async (files: Files, language: string): Promise<LessonRead | undefined> =>
   handle && questions.ask(handle, (id) => ({ type: "lesson/read", id, files, language }))
 
-/** A scenario, by its text and those of files beside it. */
+/** Parses a scenario from its text and the files next to it. */
 export const readScenario = async (text: string, files: Files): Promise<ScenarioRead | undefined> =>
   handle && questions.ask(handle, (id) => ({ type: "scenario/read", id, text, files }))
 
@@ -187,11 +195,11 @@ export const readScenario = async (text: string, files: Files): Promise<Scenario
 export const readDebrief = async (markdown: string, saved: Saved): Promise<Debriefed | undefined> =>
   handle && questions.ask(handle, (id) => ({ type: "scenario/debrief", id, markdown, saved }))
 
-/** What can go wrong in a cluster, and what it needs to be told. */
+/** Lists the faults that can be injected, with their settings. */
 export const listFaults = async (): Promise<FaultsListed | undefined> =>
   handle && questions.ask(handle, (id) => ({ type: "scenario/faults", id }))
 
-/** All that opening this world again takes, as it is now. */
+/** The data needed to reopen this world in its current state. */
 export const save = async (): Promise<Saved | undefined> =>
   handle && (await questions.ask(handle, (id) => ({ type: "save", id })))?.saved
 
@@ -199,15 +207,17 @@ export const save = async (): Promise<Saved | undefined> =>
 export const examResult = async (): Promise<ExamResult | undefined> =>
   handle && (await questions.ask(handle, (id) => ({ type: "result", id })))?.result
 
-/** What has happened in a world, as a scenario. */
+/** Exports a recording as a scenario. */
 export const writeScenario = async (saved: Saved, from: Micros | undefined): Promise<ScenarioWritten | undefined> =>
   handle && questions.ask(handle, (id) => ({ type: "scenario/write", id, saved, from }))
 
-/** What led to something, and what it waits for; undefined where the world ended before that was known. */
+/** Explains what caused something and what it is waiting for. Undefined if the world closes first. */
 export const why = async (question: Question): Promise<Explained | undefined> =>
   handle && questions.ask(handle, (id) => ({ type: "why", id, question }))
 
-/** Keys that a component watches: objects, and what a container writes ("logs/default/web-5d7f-x2k/nginx"). Gives how to end it. */
+/**
+ * Watches objects or container logs ("logs/default/web-5d7f-x2k/nginx") by key. Returns a function that stops watching.
+ */
 export function watch(...keys: readonly string[]): () => void {
   const wish = { keys }
   wishes.add(wish)
@@ -235,7 +245,7 @@ function hear(answer: Answer): void {
     case "frame":
       return show(answer)
     case "output":
-      // There may be more of it.
+      // More output may be queued.
       looks.soon()
       return questions.hear(answer)
     case "checked":
@@ -263,7 +273,7 @@ function hear(answer: Answer): void {
       return world.setState({ booted: undefined, playing: false, skipping: false })
     case "refused":
       if (answer.id !== undefined) questions.refused(answer.id)
-      // What could not be opened is told with what became of it.
+      // These refusals are reported by the code that made the request.
       if (answer.unopened || answer.compared || answer.shared) return
       if (answer.run !== undefined)
         questions.hear({
@@ -289,7 +299,7 @@ function show(frame: Frame): void {
     frame.following.on ? frame.following.until : undefined,
   )
   const before = world.getState()
-  // Messages of a later moment, or of another branch, were never sent here.
+  // After a rewind or a branch switch, the messages in flight were never sent.
   if (frame.now < before.now || frame.branch !== before.branch) traffic.clear()
   const hops = isBooting() ? [] : shownHops(frame.hops, settings.getState().hiddenPackets)
   traffic.take(hops, frame.now, wallMillis)
@@ -299,14 +309,17 @@ function show(frame: Frame): void {
   if (moves(frame, before)) looks.soon()
 }
 
-/** Whether the next picture will differ by more than the time. Nobody could follow a world that runs ahead: it gets there sooner where it is left alone. */
+/**
+ * Whether the next frame will differ by more than the time. A skip is too fast to watch, and finishes sooner with fewer
+ * frames.
+ */
 function moves({ playing, skipping, following }: Frame, before: World): boolean {
   if (skipping) return false
   const travels = playing && (following.on || traffic.flying.length > 0 || before.speed < traceSpeedMin)
   return travels || !onlyTimePassed(before, world.getState())
 }
 
-/** The objects that the details of a selection show. */
+/** The keys of the objects that the inspector shows for a selection. */
 function watchedBy(selection: string | undefined): readonly string[] {
   if (selection === undefined) return []
   const { hosts, nodes } = world.getState()

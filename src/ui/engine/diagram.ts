@@ -4,7 +4,7 @@ import type { DiagramData } from "../../protocol/diagram.ts"
 import type { HostView, NodeView, OtherBranchView } from "../../protocol/protocol.ts"
 import { mergeFlows, noFlows, type Flows } from "./flows.ts"
 
-/** What a view draws of one branch at one moment. */
+/** The data that a view draws for one branch at one time. */
 export interface Scene {
   readonly branch: number
   readonly now: Micros

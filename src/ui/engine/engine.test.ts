@@ -48,7 +48,7 @@ const line = (id: number, interesting: boolean): Line => ({
   interesting,
 })
 
-test("what a frame says again keeps its identity, so that nothing is drawn again", () => {
+test("unchanged values keep their identity across frames, so nothing re-renders", () => {
   const first = merge(world.getState(), { ...still, hosts: [host] }, new Set())
   const second = merge(first, { ...still, now: seconds(2), hosts: [structuredClone(host)] }, new Set())
   expect(second.hosts).toBe(first.hosts)
@@ -73,7 +73,7 @@ test("lines are bounded, the interesting ones are marks, and only watched object
   expect(merge(state, still, new Set()).objects.size).toBe(0)
 })
 
-test("a message flies until it arrives, then its trace is lit for a moment", () => {
+test("a message is in flight until it arrives, then its trace is briefly highlighted", () => {
   const hop: Hop = {
     id: 1,
     from: "node-1",
@@ -97,7 +97,7 @@ test("a message flies until it arrives, then its trace is lit for a moment", () 
   expect(traffic.traces.size).toBe(0)
 })
 
-test("model time runs on between frames at the pace that is reached, stops with a pause and never turns back", () => {
+test("simulated time is extrapolated between frames, stops on pause and never goes backwards", () => {
   const clock = new ModelClock()
   clock.set(seconds(10), true, 2, 1000)
   expect(clock.at(1050)).toBe(seconds(10.1))

@@ -1,14 +1,14 @@
 import type { FlowView, SpanView, TrafficView } from "../../protocol/traffic.ts"
 
-/** The traffic that users send, by flow: its spans are all that were told. */
+/** Simulated user traffic by flow, with all spans received so far. */
 export type Flows = ReadonlyMap<string, FlowView>
 
 export const noFlows: Flows = new Map()
 
-/** The engine keeps about as many. */
+/** Roughly the number of spans that the engine retains. */
 const spansMax = 12_000
 
-/** The flows after a frame; the same ones where none changed. */
+/** Applies a frame's traffic changes. Returns the same map if there are none. */
 export function mergeFlows(flows: Flows, view: TrafficView | undefined): Flows {
   if (!view) return flows
   const merged = new Map([...flows].filter(([id]) => view.ids.includes(id)))

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { Looks } from "./looks.ts"
 
 let pictures: (() => void)[] = []
-/** One picture of the browser: whatever waits for it runs. */
+/** Runs the pending animation frame callbacks. */
 const picture = (): void => pictures.splice(0).forEach((each) => each())
 
 beforeEach(() => {
@@ -14,7 +14,7 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-test("the world is looked at with the next picture, once, however often that is wanted", () => {
+test("polls once on the next animation frame, however often that is requested", () => {
   const look = vi.fn()
   const looks = new Looks(look, () => false)
   looks.soon()
@@ -23,7 +23,7 @@ test("the world is looked at with the next picture, once, however often that is 
   expect(look).toHaveBeenCalledTimes(1)
 })
 
-test("where nothing happens no picture is asked for until after a rest", () => {
+test("waits before requesting another animation frame while idle", () => {
   const look = vi.fn()
   new Looks(look, () => false).soon()
   picture()
@@ -34,7 +34,7 @@ test("where nothing happens no picture is asked for until after a rest", () => {
   expect(look).toHaveBeenCalledTimes(2)
 })
 
-test("a booting cluster is looked at less often, but at once when that is wanted", () => {
+test("polls a booting cluster less often, but immediately on request", () => {
   const looks = new Looks(vi.fn(), () => true)
   looks.soon()
   picture()

@@ -1,11 +1,14 @@
-/** So often the last digit of the time changes; and nobody reads faster what a world tells that runs ahead. */
+/**
+ * The idle polling interval. The clock's last digit changes this often, and updates during a skip are unreadable if
+ * they come faster.
+ */
 const restMillis = 100
 /** A new cluster's first minute takes about a second, and drawing each step of it would take longer than that. */
 const bootRestMillis = 600
 
 /**
- * When the page looks at its world: with the next picture of the browser while there is something to see, else after a rest. A picture
- * costs the browser its work even where nothing in it is new.
+ * Schedules frame requests: on the next animation frame while something changes, and otherwise after an idle interval.
+ * An animation frame costs the browser work even if nothing has changed.
  */
 export class Looks {
   readonly #look: () => void
@@ -18,7 +21,7 @@ export class Looks {
     this.#look = look
   }
 
-  /** With the next picture: something was done, asked or seen. */
+  /** Requests a frame on the next animation frame. */
   soon(): void {
     clearTimeout(this.#rest)
     if (this.#waits) return

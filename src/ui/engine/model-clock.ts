@@ -1,6 +1,6 @@
 import { micros, seconds, type Micros } from "../../base/time.ts"
 
-/** Frames come with each picture; a gap longer than this is a stall, and the picture waits for it. */
+/** Frames normally arrive with each animation frame. A longer gap is a stall, and the clock stops extrapolating. */
 const gapMillisMax = 100
 
 interface Beat {
@@ -8,16 +8,22 @@ interface Beat {
   readonly running: boolean
   readonly pace: number
   readonly wallMillis: number
-  /** Never beyond this, until another frame says so. */
+  /** The clock does not pass this time until the next frame. */
   readonly until: number
 }
 
-/** Model time between two frames, from the pace that was last reached, so that slow motion is smooth. Never ahead of a pause and never backwards at a steady speed. */
+/**
+ * Extrapolates simulated time between frames from the last speed, so that slow motion is smooth. It never overshoots a
+ * pause, or goes backwards at a steady speed.
+ */
 export class ModelClock {
   #beat: Beat = { now: micros(0), running: false, pace: 0, wallMillis: 0, until: 0 }
   #shown = 0
 
-  /** A frame says where the world is: `pace` in model seconds per wall second; `until`: what happens next of what is followed. */
+  /**
+   * Syncs to a frame. `pace` is in simulated seconds per wall second, and `until` is the time of the next followed
+   * event.
+   */
   set(now: Micros, running: boolean, pace: number, wallMillis: number, until = Infinity): void {
     // After a drop from a high speed, the last estimate can be many seconds ahead.
     const hasOvershot = this.#shown - now > Math.max(seconds(1), gapMillisMax * 1000 * pace)
@@ -25,7 +31,7 @@ export class ModelClock {
     this.#beat = { now, running, pace, wallMillis, until }
   }
 
-  /** Another world begins at its own time. */
+  /** Resets the clock for a new world. */
   clear(): void {
     this.#beat = { now: micros(0), running: false, pace: 0, wallMillis: 0, until: 0 }
     this.#shown = 0

@@ -57,7 +57,7 @@ test("objects are found by key, node, owner, plural and uid", () => {
   expect(seen.keyOf.get("set")).toBe("replicasets/default/web")
 })
 
-test("a Pod that is bound leaves the tray, and what is gone leaves everything empty", () => {
+test("a scheduled Pod moves to its node's index, and deleting it empties every index", () => {
   const before = mergeChanged(noObjects, frame([pod("b", "", "set")]))
   const bound = mergeChanged(before, frame([pod("b", "node-2", "set")]))
   expect([...bound.podsOn.keys()]).toEqual(["node-2"])
@@ -65,13 +65,13 @@ test("a Pod that is bound leaves the tray, and what is gone leaves everything em
   expect(Object.values(gone).map((table) => table.size)).toEqual([0, 0, 0, 0, 0, 0])
 })
 
-test("another object of the same name takes the place of the one before, with its uid and owner", () => {
+test("a recreated object replaces the previous one, with its own UID and owner", () => {
   const before = mergeChanged(noObjects, frame([pod("a", "node-1", "old")]))
   const after = mergeChanged(before, frame([pod("a", "node-1", "new", "uid-2")]))
   expect([after.ownedBy.keys(), after.keyOf.keys()]).toEqual([["new"], ["uid-2"]])
 })
 
-test("what a frame does not touch keeps its identity, and what was seen before does not change", () => {
+test("untouched tables keep their identity, and earlier snapshots do not change", () => {
   const before = mergeChanged(
     noObjects,
     frame([pod("a", "node-1"), pod("b", "node-2")], [resource("services/default/web", "svc")]),

@@ -3,9 +3,11 @@ import { Table } from "../../base/table.ts"
 import type { Frame, PodView, ResourceView } from "../../protocol/protocol.ts"
 
 /**
- * The cluster's objects as the page has them, by key and in its order, and by what components ask for. A frame costs what it changes; what
- * it does not touch keeps its identity: a component that selects `podsOn.get("node-1")` hears of changes on that node alone. Nobody but
- * {@link mergeChanged} changes a table.
+ * The page's copy of the cluster's objects, sorted by key and indexed for components. Applying a frame costs only as
+ * much as it changes.
+ * Untouched tables keep their identity, so a component that selects `podsOn.get("node-1")` re-renders only for that
+ * node.
+ * Only {@link mergeChanged} modifies a table.
  */
 export interface ObjectsSeen {
   readonly pods: Table<string, PodView>
@@ -29,7 +31,7 @@ export const noObjects: ObjectsSeen = {
   keyOf: new Table(),
 }
 
-/** The objects after a frame; the same where it changes none. */
+/** Applies a frame's object changes. Returns the same value if there are none. */
 export function mergeChanged(seen: ObjectsSeen, frame: Pick<Frame, "pods" | "resources" | "gone">): ObjectsSeen {
   const pods = frame.pods.filter((view) => !same(seen.pods.get(view.key), view))
   const resources = frame.resources.filter((view) => !same(seen.resources.get(view.key), view))
@@ -42,15 +44,15 @@ export function mergeChanged(seen: ObjectsSeen, frame: Pick<Frame, "pods" | "res
   return draft.done()
 }
 
-/** A view is plain data, as all that crosses a worker's border. */
+/** Views are plain JSON, like everything that comes from a worker. */
 const same = (a: PodView | ResourceView | undefined, b: PodView | ResourceView): boolean =>
   a !== undefined && equalJson(a as unknown as Json, b as unknown as Json)
 
-/** One change of the objects: each table is cloned when it is first written to. */
+/** A copy-on-write update: each table is cloned when it is first written to. */
 class Draft {
   readonly #from: ObjectsSeen
   readonly #tables: { -readonly [K in keyof ObjectsSeen]: ObjectsSeen[K] }
-  /** Inner tables that are this draft's own. */
+  /** The inner tables that this draft has already cloned. */
   readonly #own = new Set<unknown>()
 
   constructor(from: ObjectsSeen) {

@@ -18,7 +18,7 @@ const hop = (kind: string, rest: Partial<Hop> = {}): Hop => ({
   ...rest,
 })
 
-it("tells messages apart by what they are about", () => {
+it("classifies messages by category", () => {
   expect(
     [
       hop("request"),
@@ -31,7 +31,7 @@ it("tells messages apart by what they are about", () => {
   ).toEqual(["api", "heartbeats", "dns", "requests", "requests", "api"])
 })
 
-it("leaves out what is hidden, but not what the reader did", () => {
+it("omits hidden categories, except for messages that the user caused", () => {
   const all = [hop("request"), hop("request", { followed: true }), hop("visit")]
   expect(shownHops(all, [])).toBe(all)
   expect(shownHops(all, ["api"])).toEqual([all[1], all[2]])

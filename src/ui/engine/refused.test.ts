@@ -4,7 +4,7 @@ import { SilentEngine } from "../fixtures/silent-engine.ts"
 import { check, connect, startLine } from "./connection.ts"
 import { world } from "./world.ts"
 
-test("what the engine refuses is said in the page's words, in the terminal too where it was a line", () => {
+test("shows a refusal as a message, and also in the terminal for a command", () => {
   openCatalogue()
   vi.stubGlobal("requestAnimationFrame", () => 0)
   const engine = new SilentEngine()
@@ -17,7 +17,7 @@ test("what the engine refuses is said in the page's words, in the terminal too w
   expect(world.getState().refused).toMatchObject({ message: "registry has no console" })
 })
 
-test("who asked what is refused need not wait on", async () => {
+test("resolves a refused request with undefined", async () => {
   const engine = new SilentEngine()
   connect(engine.handle)
   const checked = check("")

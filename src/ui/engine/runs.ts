@@ -21,26 +21,26 @@ import type { SurveyAnswer } from "../../protocol/survey.ts"
 import type { Compared, Explained, SavedAnswer } from "../../protocol/time.ts"
 import { randomId } from "../platform/random-id.ts"
 
-/** What a line on the laptop came to. */
+/** The result of a command on the laptop. */
 export interface Finished {
   readonly line: string
   readonly stdout: string
   readonly stderr: string
-  /** What became of each document that was given, by its place: what the server refused it with, or null. */
+  /** The result of each input document, by index: the server's error Status, or null. */
   readonly documents: readonly Extract<TerminalOutput, { type: "terminal/document" }>[]
   readonly exit: number
 }
 
-/** Hears what a line prints, and its end; undefined where its world ended before it did. */
+/** Receives a command's output and its end. Called with undefined if the world closes first. */
 export type Hearing = (output: TerminalOutput | undefined) => void
 
-/** How a line is run: `shell` and `host` name the session and the machine, if not the laptop. */
+/** Options for running a command. `shell` and `host` name the session and the machine, by default the laptop. */
 export type HowToRun = Omit<Extract<Order, { type: "run" }>, "type" | "run" | "line">
 
-/** The most of one stream of a line that is kept. */
+/** The most characters retained per output stream. */
 const keptMax = 1_000_000
 
-/** What answers an order that asks something. */
+/** The response type of each request that has one. */
 interface Replies {
   readonly check: Checked
   readonly peek: Peeked
@@ -61,15 +61,15 @@ interface Replies {
 }
 type Reply = Replies[keyof Replies]
 
-/** The page's open questions to the engine, each by its number, and the lines that run on the laptop. */
+/** Tracks the page's pending requests to the engine by ID, and its running commands. */
 export class Questions {
   #next = 1
-  /** What a world that is run again prints for lines of an earlier page is nobody's here. */
+  /** A prefix unique to this page load, so that replayed output of earlier loads matches no command here. */
   readonly #load = randomId().slice(0, 8)
   readonly #running = new Map<string, Hearing>()
   readonly #asked = new Map<number, { readonly ofWorld: boolean; readonly end: (reply: Reply | undefined) => void }>()
 
-  /** Runs a line; gives what it is called in what the page says of it. */
+  /** Starts a command and returns its ID. */
   start(engine: EngineHandle, line: string, how: HowToRun, hear: Hearing): string {
     const run = `${this.#load}-${this.#next++}`
     this.#running.set(run, hear)
@@ -77,7 +77,7 @@ export class Questions {
     return run
   }
 
-  /** Runs a line and collects what it prints; undefined where its world ended before it did. */
+  /** Runs a command and collects its output. Undefined if the world closes first. */
   run(engine: EngineHandle, line: string, how: HowToRun): Promise<Finished | undefined> {
     return new Promise((end) => {
       const said = { stdout: "", stderr: "" }
@@ -91,12 +91,12 @@ export class Questions {
     })
   }
 
-  /** A name for something of this page, that no earlier load of it used. */
+  /** A name that is unique across page loads. */
   name(): string {
     return `${this.#load}-${this.#next++}`
   }
 
-  /** Asks something that is answered once, by its number; undefined where it is refused, or the world ends before it is. */
+  /** Sends a request that has one response. Resolves to undefined if it is refused or the world closes first. */
   ask<O extends Extract<Order, { readonly type: keyof Replies }>>(
     engine: EngineHandle,
     order: (id: number) => O,
@@ -117,17 +117,20 @@ export class Questions {
     this.#end(answer.id, answer)
   }
 
-  /** What was asked was refused: nobody answers it. */
+  /** Resolves a refused request with undefined. */
   refused(id: number): void {
     this.#end(id, undefined)
   }
 
-  /** The world is another one, or has stopped: nothing that it was asked will be answered, but for what was saved last. Who reads lessons needs no world. */
+  /**
+   * Ends pending requests because the world was replaced or stopped. Saves are still answered, and lesson requests need
+   * no world.
+   */
   abandon(): void {
     this.#abandon(({ ofWorld }) => ofWorld)
   }
 
-  /** The engine itself is another one: nobody answers anything any more. */
+  /** Ends all pending requests because the engine was replaced. */
   abandonAll(): void {
     this.#abandon(() => true)
   }
@@ -149,7 +152,7 @@ export class Questions {
   #take(output: TerminalOutput): void {
     const hear = this.#running.get(output.run)
     if (output.type === "terminal/end") this.#running.delete(output.run)
-    // Its background jobs may print more, but the line itself cannot end again.
+    // Its background jobs may print more, but the command itself cannot end again.
     if (output.type === "terminal/end" && output.jobs) this.#running.set(output.run, (later) => later && hear?.(later))
     hear?.(output)
   }

@@ -1,31 +1,31 @@
 import type { Hop } from "../../protocol/protocol.ts"
 
-/** So long a finished hop stays lit, in wall time. */
+/** How long a finished hop stays highlighted, in wall time. */
 export const traceMillis = 300
 
 const flyingMax = 2_000
 
-/** A way between two ends, in one direction, and how lately and how much it was used. */
+/** A directed link between two endpoints, with how recently and how often it was used. */
 export interface Trace {
   readonly from: string
   readonly to: string
   /** Wall time of the last hop that ended here. */
   litAt: number
-  /** Hops since it was last dark. */
+  /** The number of hops since the highlight last faded. */
   count: number
   lost: boolean
   followed: boolean
 }
 
 /**
- * The messages that the picture still needs: those on their way, and lit traces of those that have arrived. It is no state of a
- * component: it changes every frame and only the canvas reads it.
+ * The messages that the diagram draws: those in flight, and fading traces of those that have arrived.
+ * It is not React state, because it changes every frame and only the canvas reads it.
  */
 export class Traffic {
   flying: readonly Hop[] = []
   readonly traces = new Map<string, Trace>()
 
-  /** Takes the hops of a frame at model time `now`. */
+  /** Adds the hops of a frame at simulated time `now`. */
   take(hops: readonly Hop[], now: number, wallMillis: number): void {
     const all = hops.length === 0 ? this.flying : [...this.flying, ...hops]
     const ended = all.filter(({ arrivesAt }) => arrivesAt <= now)
@@ -35,7 +35,7 @@ export class Traffic {
     for (const [key, { litAt }] of this.traces) if (wallMillis - litAt > traceMillis) this.traces.delete(key)
   }
 
-  /** Another world: nothing flies any more. */
+  /** Removes all messages and traces. */
   clear(): void {
     this.flying = []
     this.traces.clear()

@@ -10,7 +10,7 @@ import { mergeFlows, noFlows, type Flows } from "./flows.ts"
 import { mergeChanged, noObjects, type ObjectsSeen } from "./objects.ts"
 import { mergeDiagram, mergeOtherBranch, type Scene } from "./diagram.ts"
 
-/** The latest view of the world, merged from what each frame changed. The engine alone knows what follows from it. */
+/** The page's view of the world, merged from the changes in each frame. Only the engine derives facts from it. */
 export interface World extends ObjectsSeen {
   readonly booted: Booted | undefined
   readonly failed: Failed | undefined
@@ -21,39 +21,39 @@ export interface World extends ObjectsSeen {
   readonly playing: boolean
   readonly skipping: boolean
   readonly following: Frame["following"]
-  /** The speed that was asked for. */
+  /** The speed that the user selected. */
   readonly speed: number
   readonly reached: number
   readonly eventsHandled: number
-  /** Machines that are drawn: load balancers are not yet. */
+  /** The machines, by name. */
   readonly hosts: ReadonlyMap<string, HostView>
   readonly nodes: ReadonlyMap<string, NodeView>
-  /** Objects that are watched; undefined where there is none of that name. */
+  /** The watched objects. A value is undefined if the object does not exist. */
   readonly objects: ReadonlyMap<string, JsonObject | undefined>
-  /** What was told of the branch that is shown, oldest first; in history some of it is yet to come. */
+  /** The current branch's event lines, oldest first. After a rewind, some of them are in the future. */
   readonly lines: readonly Line[]
   /** Lines that get a mark on the timeline; they are kept longer. */
   readonly marks: readonly Line[]
-  /** The branch that is shown, and how far it has got. */
+  /** The current branch, and how far it has run. */
   readonly branch: number
   readonly end: Micros
   readonly timeline: TimelineView | undefined
-  /** The traffic that users send, by flow. */
+  /** Simulated user traffic, by flow. */
   readonly traffic: Flows
   /** The facts that the visible view of the diagram asked for. */
   readonly diagram: Scene["diagram"]
   /** The branch that is shown beside the current one. */
   readonly otherBranch: Scene | undefined
-  /** What is played, as far as it may be known. */
+  /** The scenario run, without what is hidden from the player. */
   readonly play: PlayView | undefined
   readonly exam: Frame["exam"]
-  /** Marks of other branches, as they were when the page left them. */
+  /** The marks of other branches, as of when the page last showed them. */
   readonly marksElsewhere: ReadonlyMap<number, readonly Line[]>
 }
 
-/** So many lines are shown to read; who wants older ones winds back. */
+/** The most event lines shown. Rewinding shows older ones. */
 export const linesMax = 500
-/** So many are kept, so that there is something to read where one has wound back to. */
+/** The most lines retained, so that there are lines to show after a rewind. */
 const linesKept = 4_000
 const marksMax = 2_000
 
@@ -90,14 +90,14 @@ export const newWorld = (booted: Booted): World => ({ ...nothing, booted })
 
 export const world = createStore<World>()(() => nothing)
 
-/** Says that something was not done, and why. */
+/** Shows that an action was refused, and why. */
 export const refuse = ({ message, next }: { readonly message: string; readonly next?: NextStep }): void =>
   world.setState(({ refused }) => ({ refused: { number: (refused?.number ?? 0) + 1, message, next } }))
 
-/** A small slice of the world for a component. */
+/** Subscribes a component to a slice of the world. */
 export const useWorld = <T>(select: (state: World) => T): T => useStore(world, select)
 
-/** Waits until the page has a world: one that was just loaded is still opening it, and what is asked before is lost. */
+/** Resolves once the page has a world. Right after loading it is still opening, and earlier requests would be lost. */
 export const worldOpens = (): Promise<void> =>
   new Promise((resolve) => {
     if (world.getState().booted) return resolve()
@@ -108,7 +108,7 @@ export const worldOpens = (): Promise<void> =>
     })
   })
 
-/** The world after a frame. What did not change keeps its identity, so that nobody draws it again. */
+/** Applies a frame. Unchanged values keep their identity, so that React does not render them again. */
 export function merge(state: World, frame: Frame, watched: ReadonlySet<string>): World {
   const told = frame.retold ? { lines: noLines, marks: noLines } : state
   const left = state.branch !== frame.branch && state.marks.length > 0
@@ -144,13 +144,13 @@ export function merge(state: World, frame: Frame, watched: ReadonlySet<string>):
 
 const passing: readonly string[] = ["now", "end", "reached", "eventsHandled"] satisfies readonly (keyof World)[]
 
-/** Whether a frame brought nothing new but the time. */
+/** Whether a frame changed nothing but the time. */
 export const onlyTimePassed = (before: World, after: World): boolean =>
   Object.entries(after).every(([key, value]) => passing.includes(key) || before[key as keyof World] === value)
 
 const noLines: readonly Line[] = []
 
-/** What a play had hidden comes late, and has its place among the others. */
+/** Appends lines. Those that a scenario reveals late are sorted into place. */
 function tellOn(told: readonly Line[], fresh: readonly Line[], most: number): readonly Line[] {
   if (fresh.length === 0) return told
   const all = [...told, ...fresh].slice(-most)
@@ -158,16 +158,16 @@ function tellOn(told: readonly Line[], fresh: readonly Line[], most: number): re
   return isLate ? all.toSorted((a, b) => a.at - b.at) : all
 }
 
-/** Whether another moment than the latest is shown. */
+/** Whether the page shows the past. */
 export const inHistory = ({ now, end }: Pick<World, "now" | "end">): boolean => now < end
 
-/** What had been told up to the moment that is shown: in history the list of events ends there. The newest {@link linesMax}. */
+/** The newest {@link linesMax} event lines up to the current time. */
 export function linesUpToNow({ lines, now, end }: Pick<World, "lines" | "now" | "end">): readonly Line[] {
   const upTo = now < end ? countUpTo(lines, now) : lines.length
   return upTo === lines.length && upTo <= linesMax ? lines : lines.slice(Math.max(0, upTo - linesMax), upTo)
 }
 
-/** How many of the lines, which are in order, lie at this moment or before it. */
+/** The number of sorted lines at or before a time. */
 function countUpTo(lines: readonly Line[], at: Micros): number {
   let low = 0
   let high = lines.length
@@ -179,7 +179,7 @@ function countUpTo(lines: readonly Line[], at: Micros): number {
   return low
 }
 
-/** The names of what is gone under that prefix. */
+/** The names of the deleted items with this key prefix. */
 const goneOf = ({ gone }: Frame, prefix: string): string[] =>
   gone.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length))
 
@@ -200,7 +200,7 @@ function mergeNamed<T extends HostView | NodeView>(
   return merged
 }
 
-/** A view is plain data, as all that crosses a worker's border. */
+/** Views are plain JSON, like everything that comes from a worker. */
 const same = (a: HostView | NodeView | undefined, b: HostView | NodeView): boolean =>
   a !== undefined && equalJson(a as unknown as Json, b as unknown as Json)
 

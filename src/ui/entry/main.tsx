@@ -6,7 +6,7 @@ import "../style.css"
 
 if (isLive) void import("../live/start.tsx").then(({ startLivePage }) => startLivePage())
 else {
-  // Its worker starts, and what was kept is looked for, while the browser still reads the page's own code.
+  // Start the worker and look up the saved cluster while the browser is still loading the page's code.
   const engine = openEngine(startWorker)
   const claimed = claim()
   void import("./start.tsx").then(({ startPage }) => startPage(engine, claimed))

@@ -2,5 +2,5 @@ import { openEngine } from "../../bridge/worker/handle.ts"
 import { startSandboxedWorker } from "../../bridge/worker/sandboxed-worker.ts"
 import { startEmbed } from "../embedded/start.tsx"
 
-// The same as frame.tsx in one script, for frames in a sandbox; the build gives them their style.
+// Like frame.tsx, but as a single script for sandboxed frames. The build adds their styles.
 void startEmbed(openEngine(startSandboxedWorker))

@@ -20,14 +20,14 @@ import { keepTheme } from "../state/theme.ts"
 
 const defaultSeed = 1
 
-/** Paints the shell at once, while the engine brings its world to life. */
+/** Renders the page at once, while the engine boots its world. */
 export function startPage(engine: EngineHandle, claimed: Promise<Kept | undefined> = claim()): void {
   const root = document.getElementById("root")
   if (!root) throw new Error("index.html has no element with the id root")
   startMessages()
   document.documentElement.lang = speak(navigator.language)
   keepTheme()
-  // In a lower window the terminal would leave no room for the diagram.
+  // In a shorter window the terminal would leave no room for the diagram.
   if (matchMedia("(min-height: 560px)").matches) settings.setState({ sheet: "terminal" })
   showView(new URLSearchParams(location.search).get("view"))
   listenForShortcuts()

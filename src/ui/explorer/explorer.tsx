@@ -9,7 +9,7 @@ import { KindGroup } from "./kind-group.tsx"
 import { NamespaceFilter } from "./namespace-filter.tsx"
 import { groupsOf, hasWork } from "./tree.ts"
 
-/** All objects of the cluster by kind, each with what it keeps. */
+/** All objects of the cluster by kind, each with the objects that it owns. */
 export function Explorer() {
   const t = useText()
   const search = useSettings((state) => state.search)
@@ -50,7 +50,7 @@ export function Explorer() {
   )
 }
 
-/** Names the next command, and does it. */
+/** Suggests a first command, and runs it on request. */
 function FirstStep() {
   const t = useText()
   const [doing, setDoing] = useState(false)
@@ -76,7 +76,7 @@ function FirstStep() {
   )
 }
 
-/** Up and down go from row to row. */
+/** Moves focus between rows with the up and down arrow keys. */
 function moveByArrows(event: KeyboardEvent<HTMLElement>): void {
   const by = { ArrowDown: 1, ArrowUp: -1 }[event.key]
   if (by === undefined || !(event.target instanceof HTMLElement)) return

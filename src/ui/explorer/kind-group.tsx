@@ -10,13 +10,13 @@ import { choose, useSettings } from "../state/settings.ts"
 import { lookSign } from "../widgets/look.tsx"
 import { kindOf, opensAtFirst } from "./tree.ts"
 
-/** More than these in one place nobody reads: the search finds the others. */
+/** The most objects in one list. The search finds the rest. */
 const listedMax = 100
 
 interface Props {
   readonly kind: string
   readonly roots: readonly (PodView | ResourceView)[]
-  /** Whether what is listed was searched for: then it is open, and nothing is nested. */
+  /** Whether these are search results, which are expanded and not nested. */
   readonly searching: boolean
 }
 
@@ -142,7 +142,7 @@ const Row = memo(function Row({ view, depth, nested }: RowProps) {
   )
 })
 
-/** What can be done to the object of a row. */
+/** The actions menu of a row. */
 function RowMenu({
   view,
   open,

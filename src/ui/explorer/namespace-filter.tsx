@@ -7,7 +7,7 @@ import { MenuButton } from "../widgets/menu-button.tsx"
 
 const NamespacesMenu = late(async () => (await import("./namespaces-menu.tsx")).NamespacesMenu)
 
-/** Which namespaces are shown, in the list and in the picture. */
+/** Selects the namespaces shown in the list and the diagram. */
 export function NamespaceFilter({ testId = "namespaces" }: { readonly testId?: string }) {
   const t = useText()
   const hidden = useSettings((state) => state.hiddenNamespaces)

@@ -20,9 +20,9 @@ export function NamespacesMenu(props: MenuProps) {
   )
 }
 
-/** How many Pods a namespace has: looked at while the menu is open. */
+/** The number of Pods in a namespace. It is computed only while the menu is open. */
 function Count({ namespace }: { readonly namespace: string }) {
-  // "0" follows "/".
+  // "0" sorts right after "/", so it ends the key range.
   const prefix = `pods/${namespace}/`
   const count = useWorld(({ pods }) => pods.keys(prefix, `pods/${namespace}0`).length)
   return <span className="ml-auto pl-4 font-mono text-tiny text-muted">{count > 0 && count}</span>

@@ -56,7 +56,7 @@ const told = (search = "", hiddenNamespaces: readonly string[] = ["kube-system"]
     ({ kind, roots }) => `${kind}: ${roots.map(({ name }) => name).join(", ")}`,
   )
 
-test("work comes first, and what someone keeps is left to be found there; those whose keeper is gone stand by themselves", () => {
+test("lists workloads first, and owned objects at the top level only if their owner is gone", () => {
   expect(told()).toEqual(["Deployment: web", "Pod: bare, orphan", "Secret: mail", "Endpoints: web", "Lease: a"])
 })
 
@@ -64,12 +64,12 @@ test("hidden namespaces are left out until they are shown", () => {
   expect(told("", [])).toContain("Pod: bare, orphan, dns")
 })
 
-test("who searches finds what is called like it, also under its keeper", () => {
+test("a search matches names, including those of owned objects", () => {
   expect(told("web-1")).toEqual(["ReplicaSet: web-1", "Pod: web-1-a"])
   expect(told("dns")).toEqual([])
 })
 
-test("there is work as soon as a Pod or a workload is there to be seen", () => {
+test("has workloads as soon as a Pod or workload is visible", () => {
   expect(hasWork(seen, [])).toBe(true)
   const fresh = mergeChanged(noObjects, {
     pods: [pod("dns", "", "kube-system")],

@@ -1,7 +1,7 @@
 import type { PodView, ResourceView } from "../../protocol/protocol.ts"
 import type { World } from "../engine/world.ts"
 
-/** A group of the list: a kind, and those of its objects that nobody keeps. What they keep is found under them. */
+/** A kind and its objects that have no owner. Owned objects are listed under their owners. */
 export interface Group {
   readonly kind: string
   readonly roots: readonly (PodView | ResourceView)[]
@@ -16,7 +16,7 @@ export interface Wanted {
 
 export const kindOf = (view: PodView | ResourceView): string => ("kind" in view ? view.kind : "Pod")
 
-/** Work first, then what it needs; the rest follows by name. */
+/** Workloads first, then the kinds they depend on. Other kinds follow by name. */
 const first: readonly string[] = [
   "Deployment",
   "StatefulSet",
@@ -33,10 +33,10 @@ const first: readonly string[] = [
 ]
 const placeOf = (kind: string): number => (first.includes(kind) ? first.indexOf(kind) : first.length)
 
-/** Kinds that a learner looks at first are open; those that come with every cluster wait. */
+/** Whether a kind starts expanded. The kinds that a learner needs first do. */
 export const opensAtFirst = (kind: string): boolean => first.includes(kind)
 
-/** All objects by kind. Where something is searched for, whatever is called like it is listed by itself, wherever it belongs. */
+/** Groups the objects by kind. During a search, every match is listed at the top level, even if it has an owner. */
 export function groupsOf(seen: Seen, { hiddenNamespaces, search }: Wanted): readonly Group[] {
   const hidden = new Set(hiddenNamespaces)
   const wanted = (view: PodView | ResourceView): boolean =>
@@ -55,7 +55,7 @@ export function groupsOf(seen: Seen, { hiddenNamespaces, search }: Wanted): read
     .sort((a, b) => placeOf(a.kind) - placeOf(b.kind) || (a.kind < b.kind ? -1 : 1))
 }
 
-/** Whether anything runs or is to run in the namespaces that are shown: until then the list names the next step. */
+/** Whether the visible namespaces have any Pod or workload. Until they do, the explorer suggests a first step. */
 export function hasWork(seen: Seen, hiddenNamespaces: readonly string[]): boolean {
   const shown = (views: Iterable<PodView | ResourceView>): boolean =>
     [...views].some(({ namespace }) => !hiddenNamespaces.includes(namespace))

@@ -2,10 +2,13 @@ import { listAt, numberAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Failed } from "../../protocol/protocol.ts"
 
-/** What was given so shortly before may have led there; without it a world goes back so far. */
+/** An input this close to a failure may have caused it. Without one, the world is rewound by this much. */
 const nearMicros = 10_000_000
 
-/** The world as it was before it met what must not exist: before the last deed, where that is near, or a while before. Undefined where there is no recording. */
+/**
+ * The recording up to a safe time before a failure: just before a recent input, or else a fixed time earlier. Undefined
+ * without a recording.
+ */
 export function beforeFailure({
   recording,
   now,

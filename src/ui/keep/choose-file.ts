@@ -1,4 +1,4 @@
-/** The field that opens a cluster's file: only the browser may show the files that there are. */
+/** The ID of the file input that opens a cluster file. Only such an input can show the browser's file picker. */
 export const fileField = "cluster-file"
 
 export const chooseFile = (): void => document.getElementById(fileField)?.click()

@@ -5,7 +5,7 @@ import { storage } from "../state/storage.ts"
 import { isListable, Shelf, type Kept } from "./shelf.ts"
 import { hold, newId, remembersId } from "./tab.ts"
 
-/** Where a tab was when it went: written at once, for no worker answers any more. */
+/** A tab's position when it closed. It is written synchronously, because the worker can no longer respond. */
 export interface Left {
   readonly branch: number
   readonly now: Micros
@@ -14,12 +14,15 @@ export interface Left {
 
 export const shelf = new Shelf()
 
-/** What this tab goes on with: what it had before it was loaded again, or what was left last and nobody has open. */
+/**
+ * Locks the cluster that this tab continues with: the one it had before a reload, or the most recent one that no tab
+ * has open.
+ */
 export async function claim(): Promise<Kept | undefined> {
   const mine = remembersId()
   const had = mine === undefined ? undefined : await shelf.find(mine)
   if (had && (await hold(had.id, true))) return had
-  // A tab that was duplicated goes on with a copy.
+  // A duplicated tab continues with a copy.
   if (had) {
     const copy = { ...had, saved: resumed(had), id: newId() }
     await hold(copy.id)
@@ -43,7 +46,7 @@ export function left(id: string): Left | undefined {
   }
 }
 
-/** What was kept, at the moment at which it was left: time may have gone by since it was kept. */
+/** A saved cluster, moved to the position where its tab closed, which may be later than the last save. */
 export function resumed({ id, saved: what }: Kept): Saved {
   const moment = left(id)
   if (!moment || !isListable(what) || !what.branches.some((branch) => branch.id === moment.branch)) return what
@@ -62,10 +65,13 @@ export function resumed({ id, saved: what }: Kept): Saved {
   }
 }
 
-/** So far a cluster runs in less time than anybody needs to do something meanwhile. */
+/** Whether a cluster can reach this time before the user is likely to act. */
 const isSoon = (now: unknown): boolean => typeof now === "number" && now < minutes(10)
 
-/** Whether nobody has done anything to a cluster that was kept, and it is soon there again. It may be damaged: then it is for who reads strictly. */
+/**
+ * Whether a saved cluster has no inputs and is quick to rerun. False for damaged data, which the engine must then
+ * validate.
+ */
 export function isAsItBegan({ version, topology, branches, epochMicros: epoch, now }: Partial<Saved>): boolean {
   if ((version !== 1 && version !== 2) || !isObject(topology) || Number(topology["profile"]) > latestProfile)
     return false

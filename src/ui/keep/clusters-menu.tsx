@@ -75,7 +75,7 @@ function Backups() {
   )
 }
 
-/** What a kept cluster is called: by its exam or its seed, what was done in it, and when it stands. */
+/** The label of a saved cluster: its exam title or its seed and number of actions, and its simulated time. */
 export function clusterText(t: Text, { saved: { seed, branches, epochMicros, now } }: Kept): string {
   const inputs = branches.reduce((sum, branch) => sum + branch.inputs.length, 0)
   const time = clockText(epochMicros, now)

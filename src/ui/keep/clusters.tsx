@@ -8,7 +8,7 @@ import { openText, share } from "./keeper.ts"
 
 const ClustersMenu = late(async () => (await import("./clusters-menu.tsx")).ClustersMenu)
 
-/** Share the moment that is shown. */
+/** The button that shares the current state. */
 export function ShareButton() {
   const t = useText()
   const ready = useWorld(({ booted }) => booted !== undefined)
@@ -26,7 +26,7 @@ export function ShareButton() {
   )
 }
 
-/** The clusters that this browser keeps, and files. */
+/** The menu of saved clusters, and the input for opening a file. */
 export function Clusters() {
   const t = useText()
   return (

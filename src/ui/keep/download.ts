@@ -1,6 +1,6 @@
 import type { Json } from "../../base/json.ts"
 
-/** Hands something to the reader as a file. */
+/** Downloads a value as a JSON file. */
 export const download = (name: string, content: Json): void =>
   downloadText(name, JSON.stringify(content, null, 2), "application/json")
 

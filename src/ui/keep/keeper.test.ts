@@ -26,7 +26,7 @@ const engine: EngineHandle = {
 }
 const booted: Answer = { type: "booted", seed: 1, epochMicros: 0, engine: "", kinds: [] }
 
-test("a cluster that is begun while another one is on its way to where it was left is kept under its own name", async () => {
+test("a cluster created while another is still being restored is saved under its own ID", async () => {
   connect(engine)
   await startKeeping(engine, 1, Promise.resolve(undefined))
   tell(booted)
@@ -40,7 +40,7 @@ test("a cluster that is begun while another one is on its way to where it was le
   expect(keeping.getState().id).toBe(id)
 })
 
-test("a cluster to which nobody has done anything begins again and runs to where it was left; what can't be trusted is read strictly", async () => {
+test("an untouched cluster is booted again and run to its saved time; any other is opened with validation", async () => {
   const branch = { id: 1, name: "main", forkedAt: 0, shared: 0, inputs: [], end: 90e6 }
   const saved = {
     version: 1,
@@ -74,7 +74,7 @@ test("a cluster to which nobody has done anything begins again and runs to where
   }
 })
 
-test("who asked for a link learns that there is none, instead of waiting for it", () => {
+test("a refused share request shows its reason instead of waiting forever", () => {
   share()
   expect(keeping.getState()).toMatchObject({ shareOpen: true, shared: undefined })
   tell({
@@ -85,7 +85,7 @@ test("who asked for a link learns that there is none, instead of waiting for it"
   expect(keeping.getState().shared?.refused).toMatch(/load the page again/)
 })
 
-test("a file over which the engine stood still leaves the cluster that was open as it was", async () => {
+test("a file that hangs the engine leaves the previous cluster unchanged", async () => {
   await begin(1, {})
   const { id } = keeping.getState()
   tell(booted)
@@ -101,7 +101,7 @@ test("a file over which the engine stood still leaves the cluster that was open 
   tell({ type: "opened", engine: "", view: {} } as never)
 })
 
-test("a cluster whose engine stood still goes on from where it was kept; where it stands still on its way there, a new one begins", async () => {
+test("after a hang, the cluster resumes from its last save; if the replay hangs too, a new cluster starts", async () => {
   await begin(1, {})
   const { id } = keeping.getState()
   tell(booted)

@@ -18,24 +18,24 @@ import { goOnFrom } from "./start-again.ts"
 import { hold, newId } from "./tab.ts"
 import { diagramView, showView } from "../diagram/view.ts"
 
-/** Another world that is on its way: what becomes of it decides what is kept under which name. */
+/** A world that is being opened. The outcome decides which cluster is saved under which ID. */
 interface Coming {
   readonly source: Source
   readonly id: string
   readonly playing: boolean
   readonly notice?: Notice
-  /** What was kept, where it comes from here. */
+  /** The stored entry, if it is opened from this browser's storage. */
   readonly kept?: Kept
 }
 
 let engine: EngineHandle | undefined
 let coming: Coming | undefined
-/** The cluster with which this page began, where that was a new one. */
+/** The ID of the cluster that this page started with, if that was a new one. */
 let first: string | undefined
 let profileOfFirst: Json = latestProfile
 let keepSoon = (): void => undefined
 
-/** Opens what the address names, what this tab goes on with, or a new cluster; and keeps it from then on. */
+/** Opens the link in the URL, this tab's previous cluster or a new one, and saves it automatically from then on. */
 export async function startKeeping(
   handle: EngineHandle,
   seed: number,
@@ -66,25 +66,25 @@ function resume(kept: Kept): void {
   const saved = resumed(kept)
   const playing = left(kept.id)?.playing ?? true
   if (!isAsItBegan(saved)) return open({ source: { type: "saved", saved }, id: kept.id, playing, kept })
-  // The same one begins again, and runs to where it was left: there is nothing to read.
+  // It has no inputs to replay, so boot it again and run to the saved time.
   first = kept.id
   profileOfFirst = saved.topology["profile"] ?? firstProfile
   keeping.setState({ id: kept.id })
   openWorld(saved.seed, { ...saved.topology, profile: profileOfFirst }, { until: saved.now, resume: playing })
 }
 
-/** A new cluster, under a name of its own; the one that was open stays kept. */
+/** Starts a new cluster with its own ID. The previous one stays saved. */
 export async function begin(seed: number, topology: JsonObject): Promise<void> {
   const id = newId()
   await hold(id)
-  // One that was on its way to where it was left does not come any more.
+  // Cancel any restore in progress.
   coming = undefined
   keeping.setState({ id })
   choose(undefined)
   openWorld(seed, topology)
 }
 
-/** Whether the cluster that is open is the new one with which this page began, and nobody has done anything to it. */
+/** Whether the open cluster is the new one that this page started with, and has had no inputs. */
 export const isUntouched = (): boolean =>
   first !== undefined &&
   first === keeping.getState().id &&
@@ -94,7 +94,7 @@ export const isUntouched = (): boolean =>
 export const canReuseCluster = (topology: JsonObject): boolean =>
   isUntouched() && equalJson(topology, { profile: profileOfFirst })
 
-/** Opens a cluster that is kept. False where another tab has it open. */
+/** Opens a saved cluster. Returns false if it is missing or another tab has it open. */
 export async function openKept(id: string): Promise<boolean> {
   const kept = await shelf.find(id)
   if (!kept || !(await hold(id))) return false
@@ -103,7 +103,7 @@ export async function openKept(id: string): Promise<boolean> {
   return true
 }
 
-/** The same for who asked for it, and is told why not. */
+/** Opens a saved cluster at the user's request, and shows an error if that fails. */
 export async function goTo(id: string): Promise<void> {
   if (!(await openKept(id))) refuse({ message: sayText("share>busy") })
 }
@@ -123,7 +123,7 @@ export async function forget(id: string): Promise<void> {
 /** Opens the text of a file as another cluster. */
 export const openText = (text: string): void => open({ source: { type: "file", text }, id: newId(), playing: false })
 
-/** Asks for a link to the moment that is shown, and what is looked at. */
+/** Requests a link to the current time and view. */
 export function share(): void {
   const { selection, panel, hiddenNamespaces, lessonOpen } = settings.getState()
   keeping.setState({ shareOpen: true, shared: undefined })
@@ -139,7 +139,10 @@ export function share(): void {
   })
 }
 
-/** All that this cluster was given, as a file holds it; it is kept under its name, though the world may be another one by then. */
+/**
+ * Saves the open cluster and returns its data. It is stored under the current ID, even if another world opens in the
+ * meantime.
+ */
 export async function saved(): Promise<Saved | undefined> {
   const { id } = keeping.getState()
   const isOnItsWay = coming !== undefined
@@ -153,7 +156,7 @@ function open(wanted: Coming): void {
   openSource(wanted.source)
 }
 
-/** A link in the address opens as another cluster; then the address is free again. */
+/** Opens a link in the URL's fragment as a separate cluster, and clears the fragment. */
 async function openAddress(): Promise<void> {
   const link = location.hash
   if (link.length < 2) return
@@ -206,7 +209,10 @@ function opened(answer: Opened): void {
   keepSoon()
 }
 
-/** What can't be opened leaves what is open as it is; where nothing is, the one from before comes back, or a new cluster begins. */
+/**
+ * Handles a failure to open. The open cluster stays; if there is none, the previous one is reopened or a new one
+ * starts.
+ */
 async function refused(message: string, kept = coming?.kept): Promise<void> {
   const { back } = coming?.notice ?? {}
   coming = undefined
@@ -216,18 +222,21 @@ async function refused(message: string, kept = coming?.kept): Promise<void> {
   await refresh()
 }
 
-/** The engine stood still, and the one in its place has no world. A cluster that was on its way to where it was left is not tried again: that may lead there each time. */
+/**
+ * Recovers after a hung engine was replaced. A cluster that hung during its replay is not retried, since it might hang
+ * again.
+ */
 async function goOn(): Promise<void> {
   const { id, until } = keeping.getState()
   keeping.setState({ until: undefined, shareOpen: false })
   const kept = await shelf.find(id)
   if (coming?.kept || until !== undefined) return refused(sayText("share>stoodStill"), coming?.kept ?? kept)
-  // What was still being read does not come: the one that was open does.
+  // Abandon the source that was still being read, and reopen the previous cluster.
   coming = undefined
   return kept ? goOnFrom(kept.saved) : begin(1, {})
 }
 
-/** What the sender of a link looked at; whatever it holds that is not known here is passed over. */
+/** Applies the sender's view settings from a link, ignoring unknown or invalid ones. */
 function look(view: JsonObject): void {
   const { selection, panel, hiddenNamespaces, plays } = view
   if (
@@ -242,7 +251,7 @@ function look(view: JsonObject): void {
 }
 
 async function keep(id: string, what: Saved): Promise<void> {
-  // An embed leaves nothing behind.
+  // An embed stores nothing.
   if (id === "" || isEmbedded) return
   await shelf.put({ id, saved: what, keptAt: Date.now() })
   await refresh()

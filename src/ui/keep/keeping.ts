@@ -3,7 +3,7 @@ import { useStore } from "zustand"
 import type { Micros } from "../../base/time.ts"
 import type { Kept } from "./shelf.ts"
 
-/** Something to be said once of keeping, opening or sharing. */
+/** A one-time notice about saving, opening or sharing. */
 export interface Notice {
   readonly say:
     | "unreadable"
@@ -18,18 +18,18 @@ export interface Notice {
     | "restarted"
     | "stoodStill"
   readonly values: Readonly<Record<string, string>>
-  /** The cluster to go back to. */
+  /** The ID of the cluster that the notice offers to return to. */
   readonly back?: string
 }
 
 interface Keeping {
-  /** The kept cluster that is open. */
+  /** The ID of the open cluster. */
   readonly id: string
   readonly kept: readonly Kept[]
   readonly notice: Notice | undefined
-  /** Where a world leads that is being run again. */
+  /** The target time, while a saved world is being replayed. */
   readonly until: Micros | undefined
-  /** The link to the moment that is shown, once it has been asked for; or why there is none. */
+  /** The requested share link, or why there is none. */
   readonly shared: { readonly link?: string; readonly refused?: string } | undefined
   readonly shareOpen: boolean
 }

@@ -6,7 +6,7 @@ import { clockText } from "../time.ts"
 import { goTo } from "./keeper.ts"
 import { keeping, useKeeping } from "./keeping.ts"
 
-/** What there is to say of what was opened, or could not be; it stays until it is read, and so has a place of its own above the picture. */
+/** The notice about opening or saving a cluster. It stays until dismissed, so it has its own row above the diagram. */
 export function KeepNotice() {
   const t = useText()
   const notice = useKeeping((state) => state.notice)
@@ -42,7 +42,7 @@ export function KeepNotice() {
   )
 }
 
-/** A world that is run again to where it was left takes a while where much happened in it. */
+/** Progress is shown only if a replay takes longer than this. */
 const patienceMillis = 500
 
 export function OpeningProgress() {

@@ -1,13 +1,13 @@
 import { world, type World } from "../engine/world.ts"
 
-/** After a learner's deed a world is saved so soon; while only time goes by, so often. */
+/** The delay before saving after an action, and the interval between saves while only time passes. */
 const soonMillis = 400
 const oftenMillis = 15_000
 
-/** Has `save` called in time for whatever happens from now on; gives how to have it called soon. */
+/** Calls `save` after actions and as time passes. Returns a function that schedules a save soon. */
 export function saveInTime(save: () => void): () => void {
   let timer: { readonly id: ReturnType<typeof setTimeout>; readonly at: number } | undefined
-  /** In so long at the latest: what comes meanwhile puts it off no further. */
+  /** Schedules a save within `millis`. Later calls never postpone it. */
   const within = (millis: number): void => {
     const at = performance.now() + millis
     if (timer !== undefined && timer.at <= at) return
@@ -26,6 +26,6 @@ export function saveInTime(save: () => void): () => void {
   return () => within(soonMillis)
 }
 
-/** What was done on which branch, to see whether it is more. */
+/** A fingerprint of the branches and their input counts, to detect new actions. */
 const deedsIn = ({ timeline }: Pick<World, "timeline">): string =>
   (timeline?.branches ?? []).map(({ id, name, inputs }) => `${id} ${name} ${inputs}`).join()

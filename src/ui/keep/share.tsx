@@ -8,7 +8,7 @@ import { saved } from "./keeper.ts"
 import { keeping, useKeeping } from "./keeping.ts"
 import { copyText } from "../platform/clipboard.ts"
 
-/** A link to the moment that is shown, and the same as a file. */
+/** The Share dialog: a link to the current time, or a file. */
 export function Share() {
   const t = useText()
   const close = (): void => keeping.setState({ shareOpen: false })
@@ -56,7 +56,7 @@ function SharedLink() {
       await copyText(link)
       setCopied(link)
     } catch {
-      // No permission: the field can be copied by hand.
+      // Without clipboard permission, select the link so that it can be copied manually.
       document.querySelector<HTMLInputElement>("[data-share-link]")?.select()
     }
   }

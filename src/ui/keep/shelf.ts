@@ -2,7 +2,7 @@ import { createStore, del, delMany, entries, get, keys, set, type UseStore } fro
 import { isObject, type Json } from "../../base/json.ts"
 import type { Saved } from "../../protocol/time.ts"
 
-/** A cluster that the browser keeps. */
+/** A cluster saved in the browser. */
 export interface Kept {
   readonly id: string
   readonly saved: Saved
@@ -26,7 +26,7 @@ export class Shelf {
   /** Clusters whose stored entry needs no further backup. */
   readonly #backedUp = new Set<string>()
   #store: UseStore | undefined
-  /** Whether the database could be used so far. */
+  /** Whether IndexedDB has worked so far. */
   lasting = true
   /** Whether the last write exceeded the storage quota. */
   isFull = false

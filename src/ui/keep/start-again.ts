@@ -7,7 +7,7 @@ import { clockText } from "../time.ts"
 import { beforeFailure } from "./before-failure.ts"
 import { keeping } from "./keeping.ts"
 
-/** Goes on with the same cluster from before it failed, and says so. */
+/** Restarts the cluster from before its failure, and shows a notice. */
 export function goOnBefore(failed: Failed): void {
   const before = beforeFailure(failed)
   if (!before) return
@@ -34,7 +34,7 @@ function playWhenLoaded(speed: number): void {
   })
 }
 
-/** Goes on with the same cluster from where it was saved, in an engine that took the place of one that stood still; and says so. */
+/** Restarts the cluster from its last save after a hung engine was replaced, and shows a notice. */
 export const goOnFrom = (saved: Saved): void =>
   startAgain({ type: "saved", saved }, "stoodStill", clockText(saved.epochMicros, saved.now))
 

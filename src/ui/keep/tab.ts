@@ -2,17 +2,17 @@ import { isEmbedded } from "../state/is-embedded.ts"
 import { randomId } from "../platform/random-id.ts"
 import { broadcastLock } from "../platform/broadcast-lock.ts"
 
-/** A tab that is loaded again finds its own lock held by the page that it was, for a moment. */
+/** After a reload, the previous page may still hold this tab's lock briefly. */
 const patienceMillis = 1_500
 const remembered = "orrery.cluster"
 
-/** Gives up the cluster that this tab holds. */
+/** Releases this tab's lock. */
 let letGo: (() => void) | undefined
 
-/** Names for clusters: nobody else has one of them. */
+/** A unique cluster ID. */
 export const newId = (): string => randomId()
 
-/** The cluster that this tab had before it was loaded again; undefined in a new tab. */
+/** The ID of the cluster that this tab had before a reload; undefined in a new tab. */
 export function remembersId(): string | undefined {
   try {
     return sessionStorage.getItem(remembered) ?? undefined
@@ -22,8 +22,8 @@ export function remembersId(): string | undefined {
 }
 
 /**
- * Makes a cluster this tab's own: no two tabs go on with the same one. False where another one has it; `waits`: for a while, since it
- * may be this tab's own page before. An embed keeps nothing, so nobody else can have it.
+ * Locks a cluster for this tab, so that no two tabs continue the same one. Returns false if another tab holds it.
+ * `waits` waits briefly, since the holder may be this tab's previous page. An embed saves nothing and needs no lock.
  */
 export async function hold(id: string, waits = false): Promise<boolean> {
   if (isEmbedded) return true
@@ -34,12 +34,12 @@ export async function hold(id: string, waits = false): Promise<boolean> {
   try {
     sessionStorage.setItem(remembered, id)
   } catch {
-    // Where nothing is remembered, a page that is loaded again is a new one.
+    // Without session storage, a reload behaves like a new tab.
   }
   return true
 }
 
-/** How to let go of the lock; undefined where somebody else has it. */
+/** Resolves to the function that releases the lock, or undefined if another tab holds it. */
 function lock(id: string, waits: boolean): Promise<(() => void) | undefined> {
   return new Promise((resolve) => {
     if (!("locks" in navigator)) return resolve(broadcastLock(`orrery/${id}`))

@@ -1,5 +1,5 @@
-// What the editor can do beyond typing. Monaco's features register themselves when they are loaded, so this list is the choice; those for programming languages (colours, code lenses,
-// inline completions, diffs …) are left out for the size.
+// The Monaco features that are bundled. Each registers itself when it is imported. Features for programming languages
+// (colours, code lenses, inline completions, diffs …) are left out to save size.
 /* oxlint-disable import/no-unassigned-import */
 import "monaco-editor/editor/contrib/suggest/browser/suggestController.js"
 import "monaco-editor/features/bracketMatching/register"

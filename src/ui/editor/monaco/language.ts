@@ -4,7 +4,10 @@ import schemaUrl from "../kubernetes-schema.json?url"
 // oxlint-disable-next-line import/default -- Vite makes it
 import YamlWorker from "./yaml.worker.ts?worker"
 
-/** Completion and hover from Kubernetes' own schema. Judging is the engine's part, in Kubernetes' words, so the language server's validation stays off. */
+/**
+ * Enables completion and hover from the Kubernetes schema. The language server's validation is off, because the engine
+ * validates with Kubernetes' own messages.
+ */
 export function startYaml(): void {
   configureMonacoYaml(withOwnWorker(), {
     isKubernetes: true,
@@ -12,7 +15,7 @@ export function startYaml(): void {
     validate: false,
     format: { enable: false },
     hoverSchemaSource: false,
-    // The worker fetches the schema by itself, when it is first asked something.
+    // The worker fetches the schema on its first request.
     enableSchemaRequest: true,
     schemas: [{ uri: new URL(schemaUrl, document.baseURI).href, fileMatch: ["**/*.yaml", "**/*.yml", "**/*.json"] }],
   })
@@ -21,8 +24,9 @@ export function startYaml(): void {
 type Monaco = Parameters<typeof configureMonacoYaml>[0]
 
 /**
- * Monaco since 0.55 takes a started worker where monaco-yaml 5 still hands it a module's name: a copy of the interface starts ours. The worker's first message only wakes
- * its module; the second one configures it.
+ * Since 0.55, Monaco expects a started worker, but monaco-yaml 5 still passes a module name, so this copy of the API
+ * starts ours.
+ * The worker's first message only initializes its module; the second configures it.
  */
 function withOwnWorker(): Monaco {
   const createWebWorker = ({ createData }: { readonly createData?: unknown }): unknown => {

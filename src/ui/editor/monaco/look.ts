@@ -3,7 +3,7 @@ import { onColours } from "../../state/theme.ts"
 
 const name = "orrery"
 
-/** Gives Monaco the page's own colours, in each theme. */
+/** Applies the page's colours to Monaco, and updates them when the theme changes. */
 export function startLook(): void {
   define()
   onColours(define)
@@ -52,5 +52,5 @@ function define(): void {
   monaco.editor.setTheme(name)
 }
 
-/** Monaco takes colours as six digits, where a packed style sheet says "#fff". */
+/** Monaco needs six-digit colours, but a minified style sheet may have "#fff". */
 const hex = (value: string): string => (/^#[0-9a-f]{3}$/i.test(value) ? value.replace(/[0-9a-f]/gi, "$&$&") : value)

@@ -24,11 +24,11 @@ function start(): void {
 }
 
 interface Props {
-  /** Where the cursor was in the field that this editor takes the place of; undefined where nobody was writing. */
+  /** The cursor position in the plain editor that this one replaces; undefined if that had no focus. */
   readonly cursor: number | undefined
 }
 
-/** The large editor: Kubernetes' schema completes and explains, the engine judges. */
+/** The full editor. Completion and hover come from the Kubernetes schema, and validation from the engine. */
 export function MonacoEditor({ cursor }: Props) {
   const t = useText()
   const box = useRef<HTMLDivElement>(null)
@@ -38,7 +38,7 @@ export function MonacoEditor({ cursor }: Props) {
   const placeholder = t("editor>empty")
   const firstCursor = useRef(cursor)
 
-  // Before the browser can tell anyone of the next key: it belongs to this editor.
+  // A layout effect, so that the editor exists before the next key event arrives.
   useLayoutEffect(() => {
     if (!box.current) return undefined
     start()
@@ -98,7 +98,7 @@ function open(element: HTMLElement, ariaLabel: string, placeholder: string): mon
     overviewRulerLanes: 1,
     padding: { top: 8, bottom: 8 },
     quickSuggestions: { other: true, strings: true, comments: false },
-    // The number of an empty last line is usually dimmed: too faint to read, with strong colours too.
+    // The line number of an empty last line is dimmed by default, which is unreadable even in high contrast mode.
     renderFinalNewline: "on",
     renderLineHighlight: "line",
     scrollBeyondLastLine: false,
@@ -113,7 +113,7 @@ function open(element: HTMLElement, ariaLabel: string, placeholder: string): mon
   return made
 }
 
-/** A text from elsewhere (an example, an object to edit) comes in as one edit, which undo takes back. */
+/** Syncs external text (an example, an object to edit) into the editor as a single undoable edit. */
 function take(editor: monaco.editor.IStandaloneCodeEditor, state: Draft): void {
   const { text } = state
   const model = modelOf(state)

@@ -1,2 +1,2 @@
-// The list of suggestions itself: Monaco's own `features/suggest` forgets it, and gives no types for it.
+// The suggestion widget. Monaco's `features/suggest` does not import it, and it has no type declarations.
 declare module "monaco-editor/editor/contrib/suggest/browser/suggestController.js"
