@@ -1,4 +1,4 @@
-// Bootstrap tokens: the short-lived credentials with which a new node introduces itself.
+// Bootstrap tokens: the short-lived credentials that a new node uses to join.
 // https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/
 import { hmac } from "@noble/hashes/hmac.js"
 import { sha256 } from "@noble/hashes/sha2.js"

@@ -23,7 +23,7 @@ describe("a schedule", () => {
     ["59 23 31 2 *", "2026-01-01T00:00:00Z", "never"],
   ])("%s after %s is %s", (schedule, after, wanted) => expect(next(schedule, after)).toEqual([wanted]))
 
-  it("goes by the clocks of its zone, through the night in which they change", () => {
+  it("follows its time zone across daylight saving changes", () => {
     expect(next("30 2 * * *", "2026-03-28T00:00:00Z", "Europe/Rome", 2)).toEqual([
       "2026-03-28T01:30:00Z",
       "2026-03-30T00:30:00Z",
@@ -45,7 +45,7 @@ describe("a schedule", () => {
     ["1-2-3 * * * *", "too many hyphens: 1-2-3"],
     ["@every x", 'failed to parse duration @every x: time: invalid duration "x"'],
     ["@reboot", "unrecognized descriptor: @reboot"],
-  ])("%s is refused in the words of the real server", (schedule, error) =>
+  ])("%s is rejected with the real server's message", (schedule, error) =>
     expect(parseSchedule(schedule)).toEqual({ ok: false, error }),
   )
 })

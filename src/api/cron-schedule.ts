@@ -5,7 +5,7 @@ import { goQuote } from "./go-text.ts"
 import { civil, daysSince1970, type Instant } from "../base/instant.ts"
 import { zoneOffset } from "./time-zone.ts"
 
-/** When a CronJob is due: at each minute that fits its fields, or again and again after a while. */
+/** A CronJob's schedule: each minute that matches its fields, or a fixed interval. */
 export type Schedule = Fields | { readonly every: Micros }
 
 interface Fields {
@@ -18,14 +18,14 @@ interface Fields {
 
 interface Field {
   readonly values: ReadonlySet<number>
-  /** Written as "*" or "?": it asks for nothing. */
+  /** Whether it is "*" or "?", and so matches everything. */
   readonly isOpen: boolean
 }
 
 interface Bounds {
   readonly min: number
   readonly max: number
-  /** Names of the values from `min` on. */
+  /** Names of the values, starting at `min`. */
   readonly names?: readonly string[]
 }
 
@@ -51,7 +51,10 @@ const shorthands: Readonly<Record<string, string>> = {
   "@hourly": "0 * * * *",
 }
 
-/** Reads "30 6-16/4 * * mon-fri", "@hourly" or "@every 90m"; refuses in the words of the parser that Kubernetes has (robfig/cron). */
+/**
+ * Parses "30 6-16/4 * * mon-fri", "@hourly" or "@every 90m". Errors use the wording of Kubernetes' parser
+ * (robfig/cron).
+ */
 export function parseSchedule(text: string): Result<Schedule> {
   if (text.startsWith("@every ")) {
     const every = parseDuration(text.slice("@every ".length))
@@ -89,7 +92,7 @@ function parseField(text: string, limits: Bounds): Result<Field> {
   })
 }
 
-/** "*", "5", "mon-fri", "10/5" (from 10 on), a star with "/15". */
+/** Parses "*", "5", "mon-fri", "10/5" (starting at 10), or a star with a step such as "/15". */
 function parseRange(text: string, { min, max, names }: Bounds): Result<Field> {
   const [range = "", ...steps] = text.split("/")
   const [low = "", ...highs] = range.split("-")
@@ -126,10 +129,13 @@ function number(text: string, { min, names = [] }: Bounds): Result<number> {
 
 const day = 86_400_000_000
 
-/** Ahead of "never" lie five years, as upstream. */
+/** As upstream, the search gives up after five years. */
 const horizon = 5 * 366 * day
 
-/** The first time after an instant, by the clocks of a zone; undefined where there is none for years ("59 23 31 2 *"). */
+/**
+ * The first scheduled time after an instant, in a time zone. Undefined if there is none within five years ("59 23 31 2
+ * *").
+ */
 export function nextTime(schedule: Schedule, after: Instant, zone = "UTC"): Instant | undefined {
   if ("every" in schedule) return (Math.floor((after + schedule.every) / seconds(1)) * seconds(1)) as Instant
   for (let at = afterMinute(after); at <= after + horizon;) {
@@ -149,13 +155,13 @@ export function nextTime(schedule: Schedule, after: Instant, zone = "UTC"): Inst
 
 const afterMinute = (at: Instant): Instant => ((Math.floor(at / minutes(1)) + 1) * minutes(1)) as Instant
 
-/** Date and weekday are one question: where both are asked for, either will do. */
+/** If both the day of the month and the weekday are restricted, matching either is enough. */
 function isDay({ date, weekday }: Fields, ofMonth: number, ofWeek: number): boolean {
   const [fitsDate, fitsWeekday] = [date.values.has(ofMonth), weekday.values.has(ofWeek)]
   return date.isOpen || weekday.isOpen ? fitsDate && fitsWeekday : fitsDate || fitsWeekday
 }
 
-/** When a day begins by the clocks of a zone. */
+/** The start of a day in a time zone. */
 function midnight(days: number, near: Instant, zone: string): Instant {
   const guess = (days * day - zoneOffset(zone, near)) as Instant
   return Math.max(afterMinute(near), days * day - zoneOffset(zone, guess)) as Instant

@@ -42,6 +42,6 @@ function drop(value: Json | undefined, path: readonly string[], depth: number): 
   else if (value[name] === undefined) return
   else if (depth < path.length - 1) drop(value[name], path, depth + 1)
   else delete (value as Record<string, Json>)[name]
-  // A lifecycle that held only a stop signal goes with it.
+  // A lifecycle that held only a stop signal is dropped too.
   if (name === "lifecycle" && Object.keys(value[name] ?? {}).length === 0) delete (value as Record<string, Json>)[name]
 }

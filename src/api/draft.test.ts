@@ -3,7 +3,7 @@ import { expect, test } from "vitest"
 import { deepFreeze } from "../base/freeze.ts"
 import { draftOf, shareUnchanged } from "./draft.ts"
 
-test("a draft takes from the old version the parts that did not change", () => {
+test("a draft reuses the unchanged parts of the old version", () => {
   const old = deepFreeze({ labels: { app: "web" }, conditions: [{ type: "Scheduled" }, { type: "Ready" }] })
   const draft = { labels: { app: "web" }, conditions: [{ type: "Scheduled" }, { type: "Gone" }] }
   shareUnchanged(draft, old)
@@ -11,8 +11,8 @@ test("a draft takes from the old version the parts that did not change", () => {
   expect(draft.conditions[0]).toBe(old.conditions[0])
 })
 
-test("whatever it shares, a draft is written as before, to the order of its fields", () => {
-  // Of few names and values, so that two of them have parts in common.
+test("sharing never changes a draft's JSON, including its key order", () => {
+  // Few keys and values, so that two objects often have parts in common.
   const small = fc.object({
     key: fc.constantFrom("a", "b", "0", "__proto__"),
     values: [fc.constantFrom(1, null)],

@@ -1,8 +1,8 @@
 import { isInterned } from "./field-management/field-set.ts"
 
 /**
- * A copy of a JSON value that may be changed freely: what defaults and strategies work on before the store freezes it.
- * The one place where frozen objects become changeable again.
+ * A mutable deep copy of a JSON value, for defaults and strategies to modify before it is stored and frozen. This is
+ * the only way to get a mutable version of a frozen object.
  */
 export function draftOf<T>(value: T): T {
   if (typeof value !== "object" || value === null) return value
@@ -20,8 +20,9 @@ export function draftOf<T>(value: T): T {
 }
 
 /**
- * Puts the parts of `old` in the place of those of a finished draft that are written the same; whether all of it is. Versions of an object then
- * share what did not change, and whoever compares, freezes or hashes the new one is done with that at a glance.
+ * Replaces the parts of a finished draft with the identical parts of `old`, and returns whether everything is
+ * identical. Versions of an object then share their unchanged parts, which makes comparing, freezing and hashing the
+ * new one fast.
  */
 export function shareUnchanged(draft: object, old: object): boolean {
   if (Array.isArray(draft)) return shareItems(draft, old as readonly unknown[])
@@ -30,7 +31,7 @@ export function shareUnchanged(draft: object, old: object): boolean {
   for (const key of keys) {
     const [item, was] = [(draft as Fields)[key], (old as Fields)[key]]
     if (item === was) continue
-    // A part of the draft that is frozen stays as it is.
+    // A frozen part of the draft is left as it is.
     if (isAlike(item, was) && Object.hasOwn(old, key) && shareUnchanged(item, was as object))
       Reflect.set(draft, key, was)
     else isSame = false
@@ -38,7 +39,7 @@ export function shareUnchanged(draft: object, old: object): boolean {
   return isSame
 }
 
-/** The same for a list. After an insertion its shared items stand at other places than before, and are not compared. */
+/** The same for a list. After an insertion, already shared items have moved to other indexes and are not compared. */
 function shareItems(draft: unknown[], old: readonly unknown[]): boolean {
   let isSame = draft.length === old.length
   for (const [i, item] of draft.entries()) {

@@ -1,6 +1,6 @@
 import { goJson, goQuote } from "./go-text.ts"
 
-/** Why one field is refused, as the causes of a 422 list it. `type` is the cause's reason. */
+/** A validation error for one field, as listed in the causes of a 422. `type` is the cause's reason. */
 export interface FieldError {
   readonly type: FieldErrorType
   /** Path as Kubernetes writes it: `spec.containers[0].name`, `metadata.labels[a/b]`; "" for the whole object. */
@@ -28,7 +28,7 @@ export type FieldErrorType =
 /** "spec.containers[0].name: Required value" */
 export const fieldErrorText = (error: FieldError): string => `${error.field || "<nil>"}: ${error.body}`
 
-// A refused value is printed as Go's %q for strings and as JSON otherwise.
+// A rejected value is printed with Go's %q for strings, and as JSON otherwise.
 const print = (value: unknown): string =>
   typeof value === "string" ? goQuote(value) : value === undefined ? "null" : goJson(value)
 const after = (detail: string): string => (detail ? `: ${detail}` : "")
@@ -39,7 +39,7 @@ export const required = (field: string, detail = ""): FieldError => ({
   body: `Required value${after(detail)}`,
 })
 
-/** In place of a value that a refusal does not repeat. */
+/** A placeholder for a value that the error message omits. */
 export const omitted = Symbol("omitted")
 
 export const invalid = (field: string, value: unknown, detail: string): FieldError => ({
@@ -48,7 +48,7 @@ export const invalid = (field: string, value: unknown, detail: string): FieldErr
   body: `Invalid value: ${value === omitted ? detail : `${print(value)}${after(detail)}`}`,
 })
 
-/** `supported` in the order in which the message lists them. */
+/** The message lists `supported` in the given order. */
 export const notSupported = (field: string, value: unknown, supported: readonly string[]): FieldError => ({
   type: "FieldValueNotSupported",
   field,
@@ -92,11 +92,11 @@ export const internalFieldError = (field: string, detail: string): FieldError =>
   body: `Internal error${after(detail)}`,
 })
 
-/** One "Invalid value" for each reason that `format` (see names.ts) gives. */
+/** One "Invalid value" for each reason that `format` (see names.ts) returns. */
 export const malformed = (field: string, value: string, format: (value: string) => string[]): FieldError[] =>
   format(value).map((why) => invalid(field, value, why))
 
-/** "Required value" for what is empty, else what `format` says. */
+/** "Required value" for an empty value, and otherwise the errors from `format`. */
 export const requiredFormat = (
   field: string,
   value: string | undefined,

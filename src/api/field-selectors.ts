@@ -3,17 +3,20 @@ import { refusal, success } from "../base/result.ts"
 import type { Kind } from "./kind.ts"
 import type { ApiObject } from "./meta.ts"
 
-/** One condition on a field: equal to `value`, or not. */
+/** One requirement on a field: equal or not equal to `value`. */
 export interface FieldRequirement {
   readonly field: string
   readonly operator: "=" | "!="
   readonly value: string
 }
 
-/** All must hold. */
+/** All requirements must match. */
 export type FieldSelector = readonly FieldRequirement[]
 
-/** Reads "metadata.name=x,status.phase!=Running"; commas, equal signs and backslashes in values are escaped by a backslash. Upstream: fields.ParseSelector. */
+/**
+ * Parses "metadata.name=x,status.phase!=Running". Commas, equal signs and backslashes in values are escaped with a
+ * backslash. Upstream: fields.ParseSelector.
+ */
 export function parseFieldSelector(text: string): Result<FieldSelector> {
   const found: FieldRequirement[] = []
   for (const term of splitTerms(text).filter(Boolean).sort()) {
@@ -63,11 +66,11 @@ export function unescapeValue(text: string): Result<string> {
   return success(value)
 }
 
-/** The value that `field` must have, if the selector asks for one. */
+/** The exact value that the selector requires for `field`, if any. */
 export const exactField = (selector: FieldSelector, field: string): string | undefined =>
   selector.find((item) => item.field === field && item.operator === "=")?.value
 
-/** The text of a selectable field; undefined where the kind does not offer it. */
+/** The value of a selectable field, or undefined if the kind does not support it. */
 export function fieldValue(kind: Kind, object: ApiObject, field: string): string | undefined {
   if (field === "metadata.name") return object.metadata.name
   if (field === "metadata.namespace" && kind.namespaced) return object.metadata.namespace ?? ""
@@ -80,7 +83,7 @@ export function matchesFields(kind: Kind, selector: FieldSelector, object: ApiOb
   )
 }
 
-/** Why the kind cannot be selected so (a 400), or undefined. */
+/** The message of the 400 for a field that the kind cannot be selected by, or undefined. */
 export function fieldSelectorError(kind: Kind, selector: FieldSelector): string | undefined {
   const unknown = selector.find(
     ({ field }) =>
@@ -90,7 +93,7 @@ export function fieldSelectorError(kind: Kind, selector: FieldSelector): string 
   )
   if (!unknown) return undefined
   const label = `field label not supported: ${unknown.field}`
-  // Kinds with selectable fields of their own name themselves in the message; the others share one.
+  // Kinds with their own selectable fields use one message, and all others the generic one.
   return kind.defined || Object.keys(kind.selectable).length
     ? label
     : `${JSON.stringify(unknown.field)} is not a known field selector: only "metadata.name", "metadata.namespace"`

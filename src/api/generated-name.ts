@@ -1,8 +1,8 @@
 const suffixLetters = "bcdfghjklmnpqrstvwxz2456789"
-/** 63 characters less the suffix. */
+/** 63 characters minus the suffix. */
 const baseMax = 58
 
-/** A name from a prefix and the digits of a drawn number below {@link suffixes}. */
+/** A name made of a prefix and a suffix that encodes a random number below {@link suffixes}. */
 export function generatedName(prefix: string, drawn: number): string {
   let suffix = ""
   for (let rest = drawn, i = 0; i < 5; i++) {
@@ -12,5 +12,5 @@ export function generatedName(prefix: string, drawn: number): string {
   return prefix.slice(0, baseMax) + suffix
 }
 
-/** How many suffixes there are: 27 to the fifth. */
+/** The number of possible suffixes: 27 to the fifth power. */
 export const suffixes = 14_348_907

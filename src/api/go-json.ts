@@ -1,23 +1,26 @@
 import { isObject, type Json } from "../base/json.ts"
 
-/** JSON as Go's encoder writes it: keys in order, and `<`, `>`, `&` and the two line separators escaped. */
+/** JSON as Go's encoder writes it: keys sorted, and `<`, `>`, `&` and the two line separators escaped. */
 export const goJson = (value: Json): string => escaped(JSON.stringify(sorted(value)))
 
-/** The same on lines of their own, four spaces a level: `-o json`. */
+/** The same, indented by four spaces, as in `-o json`. */
 export const goJsonIndented = (value: Json): string => escaped(JSON.stringify(sorted(value), null, 4))
 
-/** The same two of a type that kubectl was built with: fields in the order in which they are given, which is that of the type. */
+/**
+ * Variants for Go struct types that kubectl was compiled with: the fields keep their given order, which is the
+ * struct's.
+ */
 export const goJsonOfType = (value: Json): string => escaped(JSON.stringify(value))
 export const goJsonOfTypeIndented = (value: Json): string => escaped(JSON.stringify(value, null, 4))
 
 const escaped = (text: string): string =>
   text.replaceAll(/[<>&\u2028\u2029]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`)
 
-/** The value with all keys in order. */
+/** The value with its keys sorted recursively. */
 export function sorted(value: Json): Json {
   if (Array.isArray(value)) return value.map((item: Json) => sorted(item))
   if (!isObject(value)) return value
-  // Keys that look like numbers come first in any JavaScript object, as in Go's order they nearly always do.
+  // JavaScript always puts integer-like keys first, which nearly always matches Go's order.
   return Object.fromEntries(
     Object.keys(value)
       .toSorted(byText)

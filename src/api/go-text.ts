@@ -27,7 +27,7 @@ export function goQuote(text: string): string {
   return `${quoted}"`
 }
 
-// What needs no second look: printable ASCII but for quotes and backslashes.
+// Fast path: printable ASCII without quotes and backslashes.
 const plain = /^[ !#-[\]-~]*$/
 
 // Go's IsPrint: letters, marks, numbers, punctuation, symbols, and of the spaces only U+0020.
@@ -44,6 +44,6 @@ export function byteLength(text: string): number {
   return bytes
 }
 
-/** JSON as Go writes it: it may stand in a page. */
+/** JSON with `<`, `>` and `&` escaped as Go does, so that it is safe in HTML. */
 export const goJson = (value: unknown): string =>
   JSON.stringify(value).replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`)

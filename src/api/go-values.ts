@@ -1,7 +1,7 @@
 import { isObject, type Json } from "../base/json.ts"
 import { goQuote } from "./go-text.ts"
 
-/** A value as Go's `%v` writes what its JSON decoder made of it: "map[a:1 b:[2 3]]". */
+/** Formats a decoded JSON value like Go's `%v`: "map[a:1 b:[2 3]]". */
 export function goText(value: Json | undefined, nothing = "<nil>"): string {
   if (value === undefined || value === null) return nothing
   if (typeof value === "string") return value
@@ -16,7 +16,9 @@ export function goText(value: Json | undefined, nothing = "<nil>"): string {
 
 const wholeText = (value: number): string => (Number.isInteger(value) ? String(value) : goFloat(value))
 
-/** Go's `%v` of a float: the shortest digits that read back as it, with an exponent below 1e-4 and from a million on. */
+/**
+ * Go's `%v` of a float: the shortest digits that round-trip, with an exponent below 1e-4 and from a million upwards.
+ */
 function goFloat(value: number): string {
   const [digits = "", exponentText = "0"] = value.toExponential().split("e")
   const exponent = Number(exponentText)
@@ -24,7 +26,7 @@ function goFloat(value: number): string {
   return `${digits}e${exponent < 0 ? "-" : "+"}${String(Math.abs(exponent)).padStart(2, "0")}`
 }
 
-/** A value as Go's `%#v` writes it: as source text of an untyped object. */
+/** Formats a value like Go's `%#v`: as the Go source of an untyped value. */
 export function goSyntax(value: Json): string {
   if (value === null) return "interface {}(nil)"
   if (typeof value === "string") return goQuote(value)

@@ -2,7 +2,7 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { readJson } from "./json-text.ts"
 
-test("what is no JSON is said in Go's words", () => {
+test("invalid JSON is reported with Go's messages", () => {
   const problems = [
     "",
     "k8s",
@@ -59,18 +59,18 @@ test("what is no JSON is said in Go's words", () => {
   ])
 })
 
-test("a field that stands twice is told once by its path, and the last one counts", () => {
+test("a duplicate field is reported once by its path, and the last value wins", () => {
   expect(readJson('{"a":1,"a":2,"a":3,"b":[{"c":":","c":{"d":1,"d":2}}]}')).toEqual({
     value: { a: 3, b: [{ c: { d: 2 } }] },
     twice: ["a", "b[0].c", "b[0].c.d"],
   })
 })
 
-test("what is nested beyond reason is refused", () => {
+test("excessive nesting is rejected", () => {
   expect(readJson("[".repeat(1_000_000) + "]".repeat(1_000_000))).toEqual({ problem: "exceeded max depth" })
 })
 
-test("whatever is JSON is read as it is, and nothing in it stands twice", () => {
+test("any valid JSON parses to the same value, without duplicates", () => {
   fc.assert(
     fc.property(fc.json(), (text) => {
       expect(readJson(text)).toEqual({ value: JSON.parse(text) as unknown, twice: [] })
@@ -78,7 +78,7 @@ test("whatever is JSON is read as it is, and nothing in it stands twice", () => 
   )
 })
 
-test("whatever is none is so for a reason", () => {
+test("any invalid JSON gets an error message", () => {
   fc.assert(
     fc.property(fc.json(), fc.nat(), (text, cut) => {
       const piece = text.slice(0, cut % Math.max(1, text.length))

@@ -1,9 +1,11 @@
 import { isObject, type Json } from "../base/json.ts"
 
-/** A text as JSON: its value, and the paths of fields that stand twice, of which the last counts; or why it is none, in Go's words. */
+/**
+ * Parsed JSON: its value and the paths of duplicate fields (the last value wins), or a syntax error in Go's wording.
+ */
 export type JsonText = { readonly value: Json; readonly twice: readonly string[] } | { readonly problem: string }
 
-/** Reads a text as Go's encoding/json and Kubernetes' strict decoder do. */
+/** Parses JSON as Go's encoding/json and Kubernetes' strict decoder do. */
 export function readJson(text: string): JsonText {
   let value: Json
   try {
@@ -18,10 +20,13 @@ export function readJson(text: string): JsonText {
 
 const none: readonly string[] = Object.freeze([])
 
-/** As many colons outside of strings as keys in the value: then none stands twice, and the text need not be looked at closer. */
+/**
+ * Counts the colons outside of strings. If that equals the number of keys in the value, there are no duplicates and no
+ * scan is needed.
+ */
 const colonsIn = (text: string): number => text.replaceAll(/"(?:[^"\\]|\\.)*"/g, "").split(":").length - 1
 
-/** No number at all where values are nested too deeply. */
+/** Counts the keys in a value. Returns NaN if it is nested too deeply. */
 function keysIn(value: Json, depth: number): number {
   if (!Array.isArray(value) && !isObject(value)) return 0
   if (depth > depthMax) return Number.NaN
@@ -54,10 +59,10 @@ function scan(text: string): Scan {
   }
 }
 
-// Go lets ten times as much pass; who nests so deeply means harm.
+// Go allows ten times this depth, but only malicious input nests this deeply.
 const depthMax = 1_000
 
-/** Goes through a text character by character. Upstream: encoding/json's scanner. */
+/** Scans JSON text character by character. Upstream: encoding/json's scanner. */
 class Scanner {
   readonly twice: string[] = []
   /** The path of every key, in the order of the text. */

@@ -9,119 +9,140 @@ import type { ResourceType } from "./resource-type.ts"
 import type { Decoded } from "./schema/decode.ts"
 
 /**
- * All that is known of one kind in one version, as one value: API server, kubectl, editor and `explain` read it. A
- * CustomResourceDefinition makes one at run time. Drafts are changed in place; every other object is frozen.
+ * The complete description of one kind in one version, used by the API server, kubectl, the editor and `explain`. A
+ * CustomResourceDefinition creates one at run time. Its methods modify drafts in place, and every other object is
+ * frozen.
  */
 export interface Kind<T extends ApiObject = ApiObject> extends ResourceType {
   readonly listKind: string
-  /** All eight for most kinds; few for those that are questions rather than objects. */
+  /** All eight for most kinds, and fewer for kinds that are not stored, such as reviews. */
   readonly verbs: readonly Verb[]
   readonly scale?: ScalePaths
-  /** Name of the kind's definition ("apps/v1/Deployment", see schema/); it holds merge facts too. "" where a CustomResourceDefinition brings its own. */
+  /**
+   * The name of the kind's schema ("apps/v1/Deployment", see schema/), which also has its merge strategies. "" for
+   * custom resources, which bring their own.
+   */
   readonly schema: string
-  /** The key of one sentence in the message catalogue: what is this? */
+  /** The message catalogue key of a one-sentence description of the kind. */
   readonly what: string
-  /** What a name must look like. */
+  /** The required format of object names. */
   readonly nameFormat: NameFormat
   /** What profile 1 accepts instead. */
   readonly lenientNameFormat?: NameFormat
-  /** Top-level fields whose change raises metadata.generation, and "annotations" where theirs does; empty for kinds that have none. */
+  /**
+   * Top-level fields whose change increments metadata.generation, plus "annotations" if those do. Empty for kinds
+   * without a generation.
+   */
   readonly generationFrom: readonly string[]
-  /** A create may bring a status (Node); elsewhere it is dropped. */
+  /** Whether a create may set the status (Node). Otherwise it is dropped. */
   readonly keepsStatusOnCreate: boolean
-  /** PUT to a name that is not there creates it (Lease, Event, Service, Endpoints…). */
+  /** Whether a PUT to a missing name creates the object (Lease, Event, Service, Endpoints…). */
   readonly allowCreateOnUpdate: boolean
-  /** PUT without a resourceVersion overwrites. */
+  /** Whether a PUT without a resourceVersion overwrites the object. */
   readonly allowUnconditionalUpdate: boolean
-  /** Whether a controller, the scheduler, a node or the server itself acts on its objects; the others are served, stored and listed, and nothing more. */
+  /**
+   * Whether a controller, the scheduler, a node or the server acts on its objects. Other kinds are only stored and
+   * served.
+   */
   readonly simulated: boolean
-  /** What every answer about it warns of, where its time is over. */
+  /** The warning in every response, if the kind is deprecated. */
   readonly deprecated?: string
-  /** Fields that are kept and shown but not acted on, by path (lists without index: `spec.containers.lifecycle`), and why not. */
+  /**
+   * Fields that are stored but have no effect, each with the reason. Paths omit list indexes:
+   * `spec.containers.lifecycle`.
+   */
   readonly notSimulated: Readonly<Record<string, string>>
-  /** Where its objects hold what a Pod is to be: "spec" of Pods, "spec.template.spec" of workloads; "" in kinds without. */
+  /** The path of the Pod spec: "spec" for Pods, "spec.template.spec" for workloads, and "" for other kinds. */
   readonly podSpec: string
   readonly columns: readonly Column<T>[]
-  /** Fields that field selectors may name, besides metadata.name and metadata.namespace. Values compare as texts. */
+  /**
+   * Fields that field selectors may use besides metadata.name and metadata.namespace. Values are compared as strings.
+   */
   readonly selectable: Readonly<Record<string, Reader<T>>>
-  /** Another version of the same stored objects: they are kept in the form of `of` and turned on the way. */
+  /**
+   * Set if the kind is another view of stored objects. They are stored as the kind `of`, and converted on reads and
+   * writes.
+   */
   readonly view?: View<T>
-  /** Of a kind that a CustomResourceDefinition makes. */
+  /** Set for kinds that a CustomResourceDefinition defines. */
   readonly defined?: Defined
-  /** Fills what a decoded body leaves open, as the versioned API does; run on every body and on what the store holds. */
+  /** Applies the versioned API's defaults. Runs on every request body and on stored objects. */
   defaults(draft: T): void
-  /** Runs after defaults and before validation of a create; the generic rules (strategy.ts) have run already. */
+  /** Runs on create, after defaulting and the generic rules (strategy.ts), and before validation. */
   prepareForCreate(draft: T, context: RequestContext): void
   prepareForUpdate(draft: T, old: T, context: RequestContext): void
-  /** Everything that makes the object a 422; metadata is checked apart. `old` is there for updates. */
+  /** Returns the errors for a 422. Metadata is validated separately. `old` is set for updates. */
   validate(object: T, old: T | undefined, context: RequestContext): FieldError[]
   /** Texts for the response's Warning headers. */
   warnings(object: T, old: T | undefined): string[]
-  /** Grace period in seconds of a delete that names none; undefined: gone at once. */
+  /** The grace period in seconds for a delete that specifies none. Undefined means immediate deletion. */
   gracePeriodSeconds(object: T, requested?: number): number | undefined
 }
 
 export type Verb = "create" | "delete" | "deletecollection" | "get" | "list" | "patch" | "update" | "watch"
 
-/** label: 63 characters without dots; subdomain: dots too, 253; path: anything that fits in a URL segment (RBAC); address: an IP. */
+/**
+ * label: at most 63 characters, without dots; subdomain: at most 253, with dots; path: any valid URL segment (RBAC);
+ * address: an IP.
+ */
 export type NameFormat = "label" | "subdomain" | "path" | "address" | "none"
 
-/** Where the scale subresource reads and writes; paths from the object, without a leading dot. */
+/** The fields that the scale subresource reads and writes, as paths without a leading dot. */
 export interface ScalePaths {
   readonly replicas: string
   readonly statusReplicas: string
-  /** A LabelSelector, a plain map (`ReplicationController`), or a ready text. */
+  /** Points to a LabelSelector, a plain map (`ReplicationController`) or a selector string. */
   readonly selector?: string
 }
 
 export interface View<T> {
-  /** Undefined where all versions lie in the place that is the kind's own. */
+  /** Undefined if all versions are stored under the kind's own prefix. */
   readonly of: GroupVersionKind | undefined
   toStored(object: T): ApiObject
   fromStored(object: ApiObject): T
 }
 
-/** What a CustomResourceDefinition says of its kind in one version that others have from the API's definitions. */
+/** The behaviour that a custom kind gets from its CRD, where built-in kinds use the API's schemas. */
 export interface Defined {
-  /** Why a body is no object of the kind at all. `beginning` is that of its text. */
+  /** Rejects a body whose kind or apiVersion is missing or wrong. `beginning` is the start of its text. */
   unfit(body: JsonObject, beginning: string): Status | undefined
-  /** A body in the normal form of the kind, without what its schema does not know. */
+  /** Decodes a body and prunes unknown fields. */
   read(body: JsonObject): Result<Decoded>
-  /** Its schema as OpenAPI documents have it, given the properties that all objects have. */
+  /** The kind's OpenAPI schema, given the properties common to all objects. */
   openApi(usual: JsonObject): JsonObject
   /** How server-side apply merges its objects. */
   mergeType(): MergeType
-  /** Until then a new object waits: other API servers may not know the kind yet. */
+  /** Creates are delayed until this time, because other API servers may not know the kind yet. */
   readonly youngUntil: Instant
-  /** Why there are no new objects any more; "" while there may be. */
+  /** Why new objects are rejected, or "" if they are allowed. */
   readonly closed: string
 }
 
 /** A function of an object. Method syntax, so that a `Kind<Pod>` is a `Kind`. */
 export type Reader<T> = { read(object: T): string }["read"]
 
-/** What a rule may know of the request. `subresource` is "" for the object itself. */
+/** The request details available to a kind's rules. `subresource` is "" for the object itself. */
 export interface RequestContext {
   readonly subresource: string
   readonly now: Instant
   /** In a profile 1 cluster, which accepts some objects that Kubernetes rejects. */
   readonly lenient?: boolean
-  /** Who asks; some objects say who made them. */
+  /** The requesting user. Some objects record their creator. */
   readonly user?: { readonly name: string; readonly uid?: string; readonly groups: readonly string[] }
 }
 
-/** One column of a table as the server prints it for `kubectl get`; priority 1 shows with `-o wide` only. */
+/** One column of the Table that the server returns for `kubectl get`. Priority 1 is shown only with `-o wide`. */
 export interface Column<T> {
   readonly name: string
   readonly type: "string" | "integer" | "number" | "boolean" | "date"
   readonly format: string
   readonly priority: 0 | 1
   readonly description: string
-  /** The cell; `now` is for ages. */
+  /** Computes the cell. `now` is used for ages. */
   of(object: T, now: Instant): Json
 }
 
-/** A column as a kind's file writes it: name and `of`, the rest where it differs from a plain text column. */
+/** A column as declared in a kind's file: `name` and `of`, plus whatever differs from a plain string column. */
 export type ColumnOptions<T> = Pick<Column<T>, "name" | "of"> & Partial<Column<T>>
 
 type Named = "kind" | "version" | "plural"
@@ -141,7 +162,9 @@ export const allVerbs: readonly Verb[] = [
   "watch",
 ]
 
-/** Completes `options` with what holds for most kinds: namespaced, core group, status if the file names it, all verbs, subdomain names. */
+/**
+ * Fills in the defaults that suit most kinds: namespaced, core group, no subresources, all verbs and subdomain names.
+ */
 export function defineKind<T extends ApiObject>(options: KindOptions<T>): Kind<T> {
   const group = options.group ?? ""
   return {

@@ -5,7 +5,10 @@ import { isQualifiedName } from "./names.ts"
 import { inOrder, requirement } from "./selectors.ts"
 import type { LabelSelector, Operator, Requirement } from "./selectors.ts"
 
-/** Reads "a=b,c!=d,e in (f,g),!h,i>5" as kubectl and the `labelSelector` parameter write it. Errors in upstream's words (labels.Parse). */
+/**
+ * Parses "a=b,c!=d,e in (f,g),!h,i>5", the syntax of kubectl and the `labelSelector` parameter. Errors use upstream's
+ * wording (labels.Parse).
+ */
 export function parseLabelSelector(text: string): Result<LabelSelector> {
   const parser = new Parser(text)
   try {
@@ -36,7 +39,7 @@ function tokens(text: string): Token[] {
   return [...found, { type: "end", text: "" }]
 }
 
-// The longest known symbol first, as upstream's scanner takes them: "==" before "=", "!=" before "!".
+// Longest match first, as in upstream's scanner: "==" before "=", "!=" before "!".
 function symbolsOf(run: string): Token[] {
   const found: Token[] = []
   for (let rest = run; rest;) {
@@ -102,7 +105,7 @@ class Parser {
   #values(): string[] {
     if (!this.#take("(")) throw new SyntaxProblem(`found '${this.#peek().text}' expected: '('`)
     const values: string[] = []
-    // An empty place between commas or parentheses is the empty value.
+    // Nothing between commas or parentheses means the empty value.
     for (;;) {
       if (this.#at("word")) values.push(this.#next().text)
       else if (this.#is(",") || this.#is(")")) values.push("")

@@ -1,8 +1,8 @@
 import type { Json } from "../base/json.ts"
 
 /**
- * What every Kubernetes object has. Concrete kinds add fields of their own; read unknown ones through {@link fieldsOf}.
- * Objects in circulation are frozen: only a draft (see draft.ts) may change.
+ * The fields of every Kubernetes object. Concrete kinds add their own, and {@link fieldsOf} reads those of an unknown
+ * kind. Shared objects are frozen, so only a draft (see draft.ts) may be modified.
  */
 export interface ApiObject {
   apiVersion: string
@@ -10,17 +10,20 @@ export interface ApiObject {
   metadata: ObjectMeta
 }
 
-/** Metadata; the server sets uid, resourceVersion, creationTimestamp and generation. `name` is "" while generateName waits. */
+/**
+ * Object metadata. The server sets uid, resourceVersion, creationTimestamp and generation. `name` is "" until it is
+ * generated from generateName.
+ */
 export interface ObjectMeta {
   name: string
   generateName?: string
   namespace?: string
   selfLink?: string
   uid?: string
-  /** A revision of the store in decimal digits, to be compared for equality only. */
+  /** An etcd revision in decimal. Compare it only for equality. */
   resourceVersion?: string
   generation?: number
-  /** RFC 3339 in whole seconds, as all instants of metadata (see instant.ts). */
+  /** RFC 3339 in whole seconds, like all timestamps in metadata (see instant.ts). */
   creationTimestamp?: string
   deletionTimestamp?: string
   deletionGracePeriodSeconds?: number
@@ -66,13 +69,13 @@ export interface List<T> {
 
 export type WatchEventType = "ADDED" | "MODIFIED" | "DELETED" | "BOOKMARK" | "ERROR"
 
-/** One line of a watch: an object, a bookmark (an object of which only resourceVersion counts), or a Status. */
+/** One watch event. It carries an object, a bookmark (an object with only a resourceVersion) or a Status. */
 export interface WatchEvent<T = ApiObject> {
   type: WatchEventType
   object: T
 }
 
-/** The answer that is no object: every refusal, and the success of a delete. See status.ts for the ways to make one. */
+/** The response for every error and for a successful delete. status.ts has the constructors. */
 export interface Status {
   kind: "Status"
   apiVersion: "v1"
@@ -134,7 +137,7 @@ export interface GroupVersionKind extends GroupKind {
   version: string
 }
 
-/** `T` as the server gives it out: metadata is always there. For the types of kubernetes-models, which leave it open. */
+/** `T` as the server returns it, with metadata always present. The types of kubernetes-models make it optional. */
 export type Served<T> = Omit<T, "metadata" | "apiVersion" | "kind"> & ApiObject
 
 /** "apps/v1" → group "apps", version "v1"; "v1" → the core group "". */
@@ -148,7 +151,7 @@ export function parseApiVersion(apiVersion: string): { group: string; version: s
 /** The inverse of {@link parseApiVersion}. */
 export const apiVersionOf = (group: string, version: string): string => (group ? `${group}/${version}` : version)
 
-/** "deployments.apps", or "pods" in the core group: as messages name a resource. */
+/** A resource as error messages name it: "deployments.apps", or "pods" in the core group. */
 export const groupResourceText = ({ group, resource }: GroupResource): string =>
   group ? `${resource}.${group}` : resource
 
@@ -156,7 +159,7 @@ export const groupResourceText = ({ group, resource }: GroupResource): string =>
 export const fieldsOf = (object: ApiObject): Record<string, Json | undefined> =>
   object as unknown as Record<string, Json | undefined>
 
-/** "namespace/name", or "name" without a namespace: the key under which caches and queues know the object. */
+/** The object's key in caches and queues: "namespace/name", or "name" without a namespace. */
 export const keyOf = ({ metadata }: ApiObject): string =>
   metadata.namespace ? `${metadata.namespace}/${metadata.name}` : metadata.name
 

@@ -53,7 +53,7 @@ function names(kind: Pick<Kind, "nameFormat">, metadata: ObjectMeta, path: strin
   return [...errors, ...format(metadata.name).map((why) => invalid(`${path}.name`, metadata.name, why))]
 }
 
-/** A generated name goes on after the prefix, so a dash may end it. */
+/** A generateName prefix may end in a dash, because a suffix follows. */
 export const maskTrailingDash = (prefix: string): string =>
   prefix.length > 1 && prefix.endsWith("-") ? `${prefix.slice(0, -2)}a` : prefix
 
@@ -110,7 +110,7 @@ function finalizers(list: readonly string[], path: string): FieldError[] {
 
 const plainName = /^[ -~]{0,128}$/
 
-/** The quick check for the usual entry: this runs on every write. */
+/** A fast path for typical entries, because this runs on every write. */
 const isPlainEntry = ({ operation, fieldsType, manager = "", subresource = "" }: ManagedFieldsEntry): boolean =>
   (operation === "Update" || operation === "Apply") &&
   fieldsType === "FieldsV1" &&
@@ -183,7 +183,7 @@ function changes(metadata: ObjectMeta, old: ObjectMeta, path: string): FieldErro
   return errors
 }
 
-/** Refuses any change of a field. */
+/** Rejects any change to a field. */
 export function immutable(field: string, value: unknown, old: unknown): FieldError[] {
   return equalJson(value as Json | undefined, old as Json | undefined)
     ? []

@@ -47,7 +47,7 @@ import {
 } from "./rules/addresses.ts"
 import { fullDomain } from "./rules/endpoints.ts"
 
-/** Tests that list values which have a format, and values which have not. */
+/** Upstream tests that list valid and invalid values. */
 const formats: Readonly<Record<string, Format>> = {
   TestIsDNS1123Label: isLabel,
   TestIsDNS1123Subdomain: isSubdomain,
@@ -68,7 +68,7 @@ const formats: Readonly<Record<string, Format>> = {
   TestIsFullyQualifiedDomainName: (value) => fullDomain("", value).map(fieldErrorText),
 }
 
-/** Tests that give a value and the errors of a field "test". */
+/** Upstream tests that give a value and the expected errors for a field named "test". */
 const exact: Readonly<Record<string, Format>> = {
   TestShortName: isLabel,
   TestLongName: isSubdomain,
@@ -199,7 +199,7 @@ function check({ test: name = "", table = "", value }: Case): void {
     const reasons = all(row.input).join("\n")
     const wanted = (row.wantErrs ?? []).map(({ $error }) => $error)
     expect(reasons === "").toBe(wanted.length === 0)
-    // The table has the reason after the value, and not always; newer rules say "bytes" where the older say "characters".
+    // The table has the reason after the value, if at all. Newer rules say "bytes" where older ones say "characters".
     for (const text of wanted)
       expect(reasons.replace("253 characters", "253 bytes")).toContain(
         text.replace(/^test: Invalid value: ("[^"]*"|null)(: )?/, ""),
@@ -214,7 +214,7 @@ describeTable("names-and-formats", (cases) => {
     test(item.id, () => check(item))
 })
 
-test("a message names examples and pattern as the server does", () => {
+test("an error message lists examples and the pattern as the server does", () => {
   expect(isLabel("Not a label")).toEqual([
     "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character " +
       "(e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')",

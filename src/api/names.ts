@@ -1,8 +1,8 @@
 import { byteLength, goQuote } from "./go-text.ts"
 
 /**
- * A format for names and the like: gives the reasons why `value` does not have it, in Kubernetes' words; none if it
- * does. Upstream: apimachinery's util/validation and api/validate/content.
+ * A string format, such as a DNS label. Returns the reasons why `value` is invalid, in Kubernetes' wording, or none.
+ * Upstream: apimachinery's util/validation and api/validate/content.
  */
 export type Format = (value: string) => string[]
 
@@ -15,7 +15,7 @@ const alphanumeric = "and must start and end with an alphanumeric character"
 const keyCharacters = `alphanumeric characters, '-', '_' or '.', ${alphanumeric}`
 const subdomainWords = `a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', ${alphanumeric}`
 
-/** How Kubernetes says that a text does not match `pattern`. */
+/** Kubernetes' error message for a text that does not match `pattern`. */
 export function patternText(message: string, pattern: string, ...examples: string[]): string {
   const such = examples.length ? `e.g. ${examples.map((example) => `'${example}', `).join(" or ")}` : ""
   return `${message} (${such}regex used for validation is '${pattern}')`
@@ -23,7 +23,10 @@ export function patternText(message: string, pattern: string, ...examples: strin
 
 const noMoreThan = (max: number, unit: string): string => `must be no more than ${max} ${unit}`
 
-/** A format of one pattern and a length. Older rules count "characters", newer ones "bytes"; both mean bytes. */
+/**
+ * A format defined by a pattern and a maximum length. Older messages say "characters" and newer ones "bytes", but both
+ * count bytes.
+ */
 function format(
   pattern: string,
   message: string,
@@ -50,7 +53,7 @@ const plainLabel = format(
 )
 const dotted = new RegExp(`^${subdomain}$`)
 
-/** RFC 1123 label: most names of things that become a DNS name. */
+/** RFC 1123 label: used for most names that become part of a DNS name. */
 export const isLabel: Format = (value) =>
   plainLabel(value).map((reason) =>
     reason.startsWith("a lower") && dotted.test(value) ? "must not contain dots" : reason,
@@ -140,10 +143,10 @@ const configMapKey = format(
   ["key.name", "KEY_NAME", "key-name"],
   253,
 )
-/** A key of a ConfigMap or Secret: it may become a file's name. */
+/** A key of a ConfigMap or Secret, which may become a file name. */
 export const isConfigMapKey: Format = (value) => [...configMapKey(value), ...climbs(value)]
 
-/** Since 1.34: any printable ASCII but "=". */
+/** Since 1.34: any printable ASCII except "=". */
 export const isEnvironmentName: Format = (value) => [
   ...(value === "" ? ["environment variable name must be non-empty"] : []),
   ...(/^[ -<>-~]*$/.test(value)
@@ -165,7 +168,10 @@ export const isPortName: Format = (value) => [
   ...(/^-|-$/.test(value) ? ["must not begin or end with a hyphen"] : []),
 ]
 
-/** What can stand alone in a URL path: names of RBAC objects and, less strictly, prefixes of generated names. */
+/**
+ * A single URL path segment. It applies to the names of RBAC objects and, less strictly, to their generateName
+ * prefixes.
+ */
 export const isPathSegment: Format = (value) =>
   value === "." || value === ".." ? [`may not be '${value}'`] : isPathSegmentPrefix(value)
 
@@ -180,14 +186,14 @@ export const isDecimalInteger: Format = (value) => {
 export const isUid: Format = (value) =>
   /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(value) ? [] : ["must be a lowercase UUID in 8-4-4-4-12 format"]
 
-/** Whole numbers within bounds, both included. */
+/** Checks that a number is within inclusive bounds. */
 export const inRange = (value: number, min: number, max: number): string[] =>
   value >= min && value <= max ? [] : [`must be between ${min} and ${max}, inclusive`]
 
 export const isPortNumber = (value: number): string[] => inRange(value, 1, 65_535)
 export const isUserId = (value: number): string[] => inRange(value, 0, 2_147_483_647)
 
-/** "example.com/foo" as resources of a device plugin are named. */
+/** An extended resource name such as "example.com/foo", as device plugins use. */
 export const isExtendedResource: Format = (value) => [
   ...(value.includes("/") ? [] : ["a name must be a domain-prefixed path, such as 'example.com/my-prop'"]),
   ...(value.includes("kubernetes.io/") ? [`must not have ${goQuote("kubernetes.io/")} domain`] : []),

@@ -6,7 +6,7 @@ import { podNotSimulated } from "./kinds/core/pod/not-simulated.ts"
 import { definitionAt, definitionOf, type Definition, type FieldType } from "./schema/definition.ts"
 import { notSimulatedIn } from "./not-simulated.ts"
 
-/** "path: why" of each thing in an object that nothing acts on. */
+/** "path: why" for each field of an object that is not simulated. */
 function marks(apiVersion: string, kind: string, fields: object): string[] {
   const found = builtinRegistry.byKind(apiVersion, kind)
   if (!found) throw new Error(`no ${kind}`)
@@ -20,8 +20,8 @@ const template = (spec: object): object => ({
   template: { metadata: { labels: { app: "web" } }, spec: { containers: [{ name: "web", image: "nginx" }], ...spec } },
 })
 
-describe("what is kept and not acted on", () => {
-  it("is nothing of a plain Deployment, and nothing that its defaults put there", () => {
+describe("fields that are stored but not simulated", () => {
+  it("do not occur in a plain Deployment or in its defaults", () => {
     expect(marks("apps/v1", "Deployment", { spec: template({ securityContext: {} }) })).toEqual([])
     expect(
       marks("v1", "Pod", {
@@ -33,7 +33,7 @@ describe("what is kept and not acted on", () => {
     ).toEqual([])
   })
 
-  it("is named where it stands, with its index, in the Pod or in the template of one", () => {
+  it("are reported with their indexed path, in a Pod or a Pod template", () => {
     const spec = {
       shareProcessNamespace: true,
       containers: [
@@ -54,7 +54,7 @@ describe("what is kept and not acted on", () => {
     expect(marks("v1", "Pod", { spec })).toEqual(marked("spec"))
   })
 
-  it("may be one value of a field that otherwise works", () => {
+  it("can be a single value of an otherwise simulated field", () => {
     expect(marks("v1", "Pod", { spec: { hostUsers: true, containers: [] } })).toEqual([])
     expect(marks("v1", "Pod", { spec: { hostUsers: false, containers: [] } })).toEqual([
       "spec.hostUsers: user namespaces are not created",
@@ -64,11 +64,11 @@ describe("what is kept and not acted on", () => {
     ])
   })
 
-  it("is all of an object on whose kind nothing acts", () => {
+  it("cover the whole object if its kind is not simulated", () => {
     expect(marks("v1", "PodTemplate", {})).toEqual([": objects of this kind are stored but have no effect"])
   })
 
-  it("is listed by paths that exist", () => {
+  it("are listed only by paths that exist", () => {
     const missing = builtinRegistry.kinds.flatMap((kind) => {
       const paths = [
         ...Object.keys(kind.notSimulated),

@@ -36,7 +36,7 @@ describeTable("request-info", (cases) => {
   }
 })
 
-test("the path of an object leads back to the object", () => {
+test("an object's path parses back to the same object", () => {
   const deployments = { group: "apps", version: "v1", plural: "deployments", namespaced: true }
   const nodes = { group: "", version: "v1", plural: "nodes", namespaced: false }
   expect(objectPath(deployments, "shop", "web", "status")).toBe("/apis/apps/v1/namespaces/shop/deployments/web/status")
@@ -57,7 +57,7 @@ test("the path of an object leads back to the object", () => {
   })
 })
 
-test("a query survives the way there and back, awkward names included", () => {
+test("a query round-trips, including unusual parameter names", () => {
   const text = queryText({ labelSelector: "app=web,tier in (a,b)", limit: 500, watch: true, continue: undefined })
   expect(parseQuery(text.slice(1))).toEqual({
     labelSelector: ["app=web,tier in (a,b)"],

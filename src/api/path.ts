@@ -4,9 +4,11 @@ import { parseFieldSelector, exactField } from "./field-selectors.ts"
 import type { Kind, Verb } from "./kind.ts"
 import { isPathSegment } from "./names.ts"
 
-/** What method and URL of a request say, before anything is looked up. Upstream: apiserver's request.RequestInfo. */
+/** The parsed method and URL of a request, before any lookup. Upstream: apiserver's request.RequestInfo. */
 export interface RequestInfo {
-  /** False for discovery, health, metrics…: then only path and verb (the method in lower case) count. */
+  /**
+   * False for discovery, health, metrics and so on. Then only `path` and `verb` (the lowercase method) are meaningful.
+   */
   readonly isResourceRequest: boolean
   readonly path: string
   readonly query: Query
@@ -18,16 +20,16 @@ export interface RequestInfo {
   readonly resource: string
   readonly subresource: string
   readonly name: string
-  /** As given, unparsed; "" where the verb selects nothing or stands in the path. */
+  /** The unparsed selector, or "" if the verb takes none or is given in the path. */
   readonly fieldSelector: string
   readonly labelSelector: string
-  /** Path segments from the resource on. */
+  /** The path segments, starting with the resource. */
   readonly parts: readonly string[]
 }
 
 export type Query = Readonly<Record<string, readonly string[]>>
 
-/** A path that claims a special verb (watch, proxy) for nothing. */
+/** Thrown for a path with a special verb (watch, proxy) but no resource. */
 export class PathError extends Error {}
 
 const verbs: Readonly<Record<string, Verb>> = {
@@ -43,7 +45,10 @@ const namespaceSubresources = ["status", "finalize"]
 
 const readerOf = memoised((method) => memoised((url) => deepFreeze(readRequestLine(method, url)), 2_000), 10)
 
-/** Reads a request line. Throws {@link PathError} for `/api/v1/watch` and `/api/v1/proxy` without a resource. Remembered: clients ask for the same again and again. */
+/**
+ * Parses a request line. Throws {@link PathError} for `/api/v1/watch` and `/api/v1/proxy` without a resource. Memoized,
+ * because clients repeat the same requests.
+ */
 export function requestInfo(method: string, url: string): RequestInfo {
   return readerOf(method)(url)
 }
@@ -103,7 +108,7 @@ function readRequestLine(method: string, url: string): RequestInfo {
   return info
 }
 
-// A list or watch of one name counts as one of that object, so that authorisation by name works.
+// A list or watch that selects one name counts as a request for that object, so that authorization by name works.
 function listOrWatch(info: { verb: string; name: string }, query: Query): void {
   const watch = first(query, "watch")
   info.verb = watch !== undefined && !["false", "0"].includes(watch.toLowerCase()) ? "watch" : "list"
@@ -128,7 +133,7 @@ export function parseQuery(text: string): Query {
   return query
 }
 
-/** "?a=b&c=d" with names and values escaped; "" for none. Undefined values are left out. */
+/** Encodes a query as "?a=b&c=d", or "" if it is empty. Undefined values are omitted. */
 export function queryText(query: Readonly<Record<string, string | number | boolean | undefined>>): string {
   const pairs = Object.entries(query).filter(([, value]) => value !== undefined)
   return pairs.length
@@ -149,7 +154,10 @@ function decode(text: string): string {
 
 type Resource = Pick<Kind, "group" | "version" | "plural" | "namespaced">
 
-/** The path of a collection: "/apis/apps/v1/namespaces/default/deployments", of all namespaces without one. */
+/**
+ * The path of a collection, such as "/apis/apps/v1/namespaces/default/deployments". Without a namespace it covers all
+ * namespaces.
+ */
 export function collectionPath({ group, version, plural, namespaced }: Resource, namespace?: string): string {
   const root = group ? `/apis/${group}/${version}` : `/api/${version}`
   return namespaced && namespace ? `${root}/namespaces/${namespace}/${plural}` : `${root}/${plural}`

@@ -2,11 +2,14 @@ import { assert } from "../base/assert.ts"
 import type { Kind } from "./kind.ts"
 import { nameTypes, type TypeNames } from "./type-names.ts"
 
-/** The kinds that a server knows, in discovery order (a group's preferred version first). Immutable: a CRD makes a new one with {@link Registry.with}. */
+/**
+ * The kinds that a server serves, in discovery order (a group's preferred version first). Immutable: adding a CRD
+ * creates a new one with {@link Registry.with}.
+ */
 export interface Registry extends TypeNames<Kind> {
   readonly kinds: readonly Kind[]
   byResource(group: string, version: string, plural: string): Kind | undefined
-  /** The group's kinds in one version; empty where there are none. */
+  /** The kinds of one group version, possibly none. */
   inGroupVersion(group: string, version: string): Kind[]
   /** This registry with more kinds; a kind of the same group, version and plural is replaced. */
   with(more: readonly Kind[]): Registry

@@ -1,6 +1,6 @@
 import type { GroupVersionKind } from "./meta.ts"
 
-/** What a client must know of a kind to ask for its objects: what a server tells of it in discovery. */
+/** The discovery information that a client needs to request a kind's objects. */
 export interface ResourceType extends GroupVersionKind {
   /** "v1", "apps/v1" */
   readonly apiVersion: string
@@ -10,6 +10,6 @@ export interface ResourceType extends GroupVersionKind {
   readonly categories: readonly string[]
   readonly namespaced: boolean
   readonly verbs: readonly string[]
-  /** "status", "scale", "binding"…: paths below the object. */
+  /** Subresource names, such as "status", "scale" and "binding". */
   readonly subresources: readonly string[]
 }

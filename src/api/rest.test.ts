@@ -29,7 +29,7 @@ interface RestCase {
   causesUnordered?: boolean
 }
 
-/** What the API server does with a body, without admission, allocation and storage. */
+/** Processes a body as the API server does, with simplified admission and allocation and no storage. */
 function answer(request: Request, setup: readonly Request[] = []): ApiObject | Status {
   let stored: ApiObject | undefined
   for (const step of setup) {
@@ -70,7 +70,7 @@ function create(kind: Kind, draft: ApiObject, context: RequestContext): ApiObjec
 
 const assigned = { address: "10.96.0.77", port: 30_077, uid: "0a1b2c3d-0000-4000-8000-000000000077" }
 
-// What the allocators of the server give a Service; the tables hide the numbers.
+// Stands in for the server's Service allocators. The tables mask the allocated values.
 function allocate(draft: ApiObject, old?: ApiObject): Status | undefined {
   if (draft.kind !== "Service") return undefined
   const { spec } = draft as unknown as {
@@ -88,7 +88,7 @@ function allocate(draft: ApiObject, old?: ApiObject): Status | undefined {
   return undefined
 }
 
-// What admission does to Pods by default, as far as these tables show it.
+// Stands in for the default admission plugins, as far as these tables show their effects.
 function admit(draft: ApiObject, isNew: boolean): void {
   if (draft.kind === "Node" && isNew) {
     const node = draft as unknown as { spec: { taints?: object[] } }
@@ -156,7 +156,7 @@ function update(kind: Kind, draft: ApiObject, old: ApiObject, context: RequestCo
 
 const masked = ["uid", "creationTimestamp", "resourceVersion", "managedFields", "selfLink"]
 
-/** The parts of an answer that count: what the server assigns and what it prints as null is left out, unordered causes are sorted. */
+/** Normalizes a response for comparison: removes server-assigned and null values, and sorts unordered causes. */
 function normal(value: unknown, unordered: boolean): unknown {
   const body = JSON.parse(JSON.stringify(value).replaceAll(assigned.uid, "<uid>")) as {
     kind?: string
@@ -166,7 +166,7 @@ function normal(value: unknown, unordered: boolean): unknown {
     metadata?: Record<string, unknown>
   }
   for (const field of masked) delete body.metadata?.[field]
-  // A controller writes it, sooner or later.
+  // A controller writes the status asynchronously.
   if (body.kind === "CustomResourceDefinition") delete body.status
   if (body.status === "Failure") {
     delete body.metadata
@@ -185,7 +185,7 @@ function normal(value: unknown, unordered: boolean): unknown {
   return withoutNulls(body)
 }
 
-/** What the server says of now, as the tables hide it. */
+/** The current time in these tests. The tables mask it. */
 const nowHere = "1970-01-01T00:00:00Z"
 const hidden = new Set<unknown>([null, "<assigned>", "<time>", nowHere, assigned.address, assigned.port])
 
@@ -214,7 +214,7 @@ const groups = [
 const listFile = new URL("./rest-failing.txt", import.meta.url)
 const failing = new Set(readFileSync(listFile, "utf8").split("\n").filter(Boolean))
 
-describe("answers of a 1.36 server to creates and updates", () => {
+describe("responses of a 1.36 server to creates and updates", () => {
   const stillFailing: string[] = []
   const tables = new Map(
     groups.map((group) => [group, readTable(`rest-${group}`) as unknown as RestCase[] | undefined]),
@@ -224,7 +224,7 @@ describe("answers of a 1.36 server to creates and updates", () => {
       test.skip(`needs tables/rest-${group}.json: set ORRERY_SHARED to the folder that holds tables/`, () => {})
       continue
     }
-    test(`${group}: all but the listed ones agree, and no listed one does`, () => {
+    test(`${group}: every case matches, except exactly the known failures`, () => {
       const wrong: string[] = []
       const mended: string[] = []
       for (const item of cases) {
@@ -249,7 +249,7 @@ describe("answers of a 1.36 server to creates and updates", () => {
 })
 
 function check(item: RestCase): boolean {
-  // A real server looks at the defaults of a schema in no order.
+  // A real server validates a schema's defaults in random order.
   const unordered = item.causesUnordered === true || JSON.stringify(item.response.body).includes("].default")
   let got: unknown
   try {

@@ -90,7 +90,7 @@ const checks: Readonly<Record<string, (row: Columns, table: string, id: string) 
   TestRequirementSelectorMatching: (row) => expect(row.sel ? matches(parsed(row.sel), row.set) : false).toBe(row.match),
   TestSetSelectorParser: (row) => {
     expect(parseLabelSelector(row.in).ok).toBe(row.valid)
-    // The table's texts are not in order of keys throughout.
+    // The table's selectors are not always sorted by key.
     const parts = (text: string): string[] => text.split(/,(?![^(]*\))/).sort()
     if (row.valid && row.out) expect(parts(selectorText(parsed(row.in)))).toEqual(parts(row.out))
   },
@@ -155,7 +155,7 @@ const piece = fc.oneof(
   fc.record({ key, operator: fc.constantFrom<Operator>("exists", "!"), values: fc.constant([]) }),
 )
 
-test("what is printed is read back as the same selector", () => {
+test("a printed selector parses back to the same selector", () => {
   fc.assert(
     fc.property(fc.uniqueArray(piece, { selector: (item) => item.key }), (pieces) => {
       const selector = inOrder(pieces.map((item) => made(item.key, item.operator, [...item.values])))
@@ -164,7 +164,7 @@ test("what is printed is read back as the same selector", () => {
   )
 })
 
-test("a field selector survives the way there and back", () => {
+test("a field selector value round-trips through escaping", () => {
   fc.assert(
     fc.property(fc.string(), (text) => {
       expect(parseFieldSelector(`metadata.name=${escapeValue(text)}`)).toEqual({
@@ -175,7 +175,7 @@ test("a field selector survives the way there and back", () => {
   )
 })
 
-test("no selector selects nothing, an empty one everything", () => {
+test("a missing selector matches nothing, and an empty one everything", () => {
   expect([
     matches(undefined, { a: "b" }),
     matches([], undefined),

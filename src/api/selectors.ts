@@ -7,14 +7,14 @@ import { isLabelValue, isQualifiedName } from "./names.ts"
 
 export type Operator = "=" | "==" | "!=" | "in" | "notin" | "exists" | "!" | "gt" | "lt"
 
-/** One condition of a label selector; `values` in code-unit order. */
+/** One requirement of a label selector. `values` is sorted by code unit. */
 export interface Requirement {
   readonly key: string
   readonly operator: Operator
   readonly values: readonly string[]
 }
 
-/** All requirements must hold: none selects everything; `undefined` in place of a selector selects nothing. */
+/** All requirements must match. An empty selector matches everything, while `undefined` matches nothing. */
 export type LabelSelector = readonly Requirement[]
 
 /** `metav1.LabelSelector`, as objects carry it. */
@@ -71,7 +71,7 @@ function isInt64(text: string): boolean {
   return BigInt.asIntN(64, value) === value
 }
 
-/** A requirement, or why it is none; field paths as in upstream's labels.NewRequirement. */
+/** Creates a requirement or returns an error. Field paths are as in upstream's labels.NewRequirement. */
 export function requirement(key: string, operator: Operator, values: readonly string[]): Result<Requirement> {
   const errors: FieldError[] = []
   const keyReasons = isQualifiedName(key)
@@ -111,15 +111,18 @@ function countError(operator: Operator, values: readonly string[]): string | und
   }
 }
 
-/** Requirements in the order of their keys, which is how selectors print. */
+/** Sorts requirements by key, which is how selectors are printed. */
 export const inOrder = (requirements: readonly Requirement[]): LabelSelector =>
   requirements.toSorted((a, b) => byText(a.key, b.key))
 
-/** A selector of equalities (`spec.selector` of a Service); its values are taken as they are. */
+/** A selector of equalities, such as a Service's `spec.selector`. The values are not validated. */
 export const fromMap = (labels: Labels): LabelSelector =>
   inOrder(Object.entries(labels).map(([key, value]) => ({ key, operator: "=", values: [value] })))
 
-/** `spec.selector` of most objects. An empty selector takes everything; the error names an operator or a bad key or value. */
+/**
+ * Converts a `metav1.LabelSelector`. An empty one matches everything. The error names an invalid operator, key or
+ * value.
+ */
 export function fromObject(selector: SelectorObject): Result<LabelSelector> {
   const found: Requirement[] = []
   for (const [key, value] of Object.entries(selector.matchLabels ?? {})) {
@@ -131,7 +134,7 @@ export function fromObject(selector: SelectorObject): Result<LabelSelector> {
   return expressions.ok ? success(inOrder([...found, ...expressions.value])) : expressions
 }
 
-/** Node selector terms: like label selectors, and Gt and Lt. No expressions select nothing. */
+/** Converts node selector expressions, which also allow Gt and Lt. An empty list matches nothing. */
 export function fromNodeExpressions(
   expressions: NonNullable<SelectorObject["matchExpressions"]>,
 ): Result<LabelSelector | undefined> {
@@ -155,7 +158,7 @@ function fromExpressions(
   return success(inOrder(found))
 }
 
-/** "a=b,c in (d,e),!f": what {@link parseLabelSelector} reads. */
+/** Formats a selector as "a=b,c in (d,e),!f", the syntax of {@link parseLabelSelector}. */
 export const selectorText = (selector: LabelSelector): string => selector.map(requirementText).join(",")
 
 const signs: Readonly<Record<Operator, string>> = {

@@ -6,7 +6,8 @@ import { groupResourceText } from "./meta.ts"
 import type { GroupKind, GroupResource, Status, StatusDetails, StatusReason } from "./meta.ts"
 
 /**
- * Refusals as values, in Kubernetes' own words (apimachinery's api/errors). A Status is a JSON value: handlers return it instead of an object.
+ * Creates an error Status, as in apimachinery's api/errors. A Status is a JSON value that handlers return instead of an
+ * object.
  */
 export function failure(
   code: number,
@@ -40,14 +41,14 @@ const named = (resource: GroupResource, name: string): string => `${groupResourc
 export const notFound = (resource: GroupResource, name: string): Status =>
   failure(404, "NotFound", `${named(resource, name)} not found`, about(resource, name))
 
-/** For a path that no resource answers to. */
+/** The 404 for a path that matches no resource. */
 export const noSuchResource = (): Status =>
   failure(404, "NotFound", "the server could not find the requested resource", {})
 
 export const alreadyExists = (resource: GroupResource, name: string): Status =>
   failure(409, "AlreadyExists", `${named(resource, name)} already exists`, about(resource, name))
 
-/** After the last of several generated names was taken too; the client may retry at once. */
+/** The error after every generated name was taken. The client may simply retry. */
 export const generateNameConflict = (resource: GroupResource, name: string, retryAfterSeconds = 1): Status =>
   failure(
     409,
@@ -64,7 +65,7 @@ const modifiedMessage = "the object has been modified; please apply your changes
 export const conflict = (resource: GroupResource, name: string, why = modifiedMessage): Status =>
   failure(409, "Conflict", `Operation cannot be fulfilled on ${named(resource, name)}: ${why}`, about(resource, name))
 
-/** 422. The causes keep the order of `errors`; the message lists equal texts once. */
+/** A 422. The causes keep the order of `errors`, and the message lists each distinct text once. */
 export function invalid(kind: GroupKind, name: string, errors: readonly FieldError[]): Status {
   assert(errors.length > 0, "an object is invalid for a reason")
   const texts = [...new Set(errors.map(fieldErrorText))]
@@ -92,14 +93,14 @@ export function forbidden(resource: GroupResource, name: string, why: string): S
   return failure(403, "Forbidden", `${subject}: ${why}`, about(resource, name))
 }
 
-/** A watch or list from a revision that is compacted away. */
+/** The 410 for a watch or list from a compacted revision. */
 export const expired = (message: string): Status => failure(410, "Expired", message)
 
-/** The error event of a watch whose revision the watch cache has left behind. */
+/** The error event for a watch whose revision is no longer in the watch cache. */
 export const watchTooOld = (requested: string | number, oldest: string | number): Status =>
   expired(`too old resource version: ${requested} (${oldest})`)
 
-/** What a client gets that continues a list below etcd's compaction, with the token by which it may go on. */
+/** The 410 for a continue token older than etcd's compaction. It carries a new token to continue with. */
 export const continueExpired = (token: string): Status => ({
   ...expired(
     "The provided continue parameter is too old to display a consistent list result. You can start a new list without " +
@@ -110,7 +111,7 @@ export const continueExpired = (token: string): Status => ({
   metadata: { continue: token },
 })
 
-/** A get or list asked for a revision that the server has not reached. */
+/** The error for a get or list at a revision that the server has not reached. */
 export const tooLargeResourceVersion = (
   requested: string | number,
   current: string | number,
@@ -121,7 +122,7 @@ export const tooLargeResourceVersion = (
     retryAfterSeconds,
   })
 
-/** For a path that answers to other methods (upstream: its router's own words). */
+/** The 405 for a path that supports only other methods, in the wording of upstream's router. */
 export const methodNotAllowed = (): Status =>
   failure(405, "MethodNotAllowed", "the server does not allow this method on the requested resource", {})
 
@@ -132,10 +133,13 @@ export const unsupportedMediaType = (accepted: readonly string[]): Status =>
     `the body of the request was in an unknown format - accepted media types include: ${accepted.join(", ")}`,
   )
 
-/** The same in the words of upstream's router. */
+/** The 415 in the wording of upstream's router. */
 export const routeUnsupported = (): Status => failure(415, "UnsupportedMediaType", "415: Unsupported Media Type", {})
 
-/** None of what the client accepts is there: in the router's words, and in those of whoever turns objects into something else. */
+/**
+ * The 406 when no acceptable media type is available: first in the router's wording, then in that of content
+ * negotiation.
+ */
 export const routeNotAcceptable = (available: readonly string[]): Status =>
   failure(406, "NotAcceptable", `406: Not Acceptable\n\nAvailable representations: ${available.join(", ")}`, {})
 export const notAcceptable = (accepted: readonly string[]): Status =>
@@ -150,11 +154,11 @@ export const tooManyRequests = (message: string, retryAfterSeconds: number): Sta
 export const timeout = (message: string, retryAfterSeconds = 0): Status =>
   failure(504, "Timeout", `Timeout: ${message}`, retryAfterSeconds ? { retryAfterSeconds } : {})
 
-/** What the store's "no leader", lost quorum or a timeout look like to a client. */
+/** A 500 with the reason InternalError. */
 export const internal = (message: string): Status =>
   failure(500, "InternalError", `Internal error occurred: ${message}`, { causes: [{ message }] })
 
-/** What a delete answers when the object is gone at once. */
+/** The response to a delete that removed the object immediately. */
 export const deleted = (resource: GroupResource, name: string, uid: string | undefined): Status => {
   const details: StatusDetails = about(resource, name)
   if (uid) details.uid = uid

@@ -9,8 +9,8 @@ import type { ApiObject } from "./meta.ts"
 import { emptyField } from "./schema/decode.ts"
 
 /**
- * What the server does to every new object before it validates: status is the server's, generation starts at 1. Then
- * the kind's own rule. Changes `draft` in place. Upstream: each resource's strategy.go.
+ * Prepares a new object for validation, in place: resets its status, sets its generation to 1, then runs the kind's own
+ * preparation. Upstream: each resource's strategy.go.
  */
 export function prepareForCreate<T extends ApiObject>(kind: Kind<T>, draft: T, context: RequestContext): void {
   if (kind.subresources.includes("status") && !kind.keepsStatusOnCreate) resetStatus(kind, draft)
@@ -28,8 +28,8 @@ function resetStatus<T extends ApiObject>(kind: Kind<T>, draft: ApiObject): void
 }
 
 /**
- * The same for an update: a PUT of the object keeps the old status, one of `/status` keeps everything else but labels,
- * annotations, finalizers and owners; generation rises when what the user wants has changed.
+ * Prepares an update. A write to the object keeps the old status, and a write to `/status` keeps everything else except
+ * labels, annotations, finalizers and owners. The generation increments if the desired state changed.
  */
 export function prepareForUpdate<T extends ApiObject>(kind: Kind<T>, draft: T, old: T, context: RequestContext): void {
   if (!context.lenient) dropDisabledFields(kind, draft)
@@ -51,7 +51,7 @@ export function prepareForUpdate<T extends ApiObject>(kind: Kind<T>, draft: T, o
   if (generation > 0) draft.metadata.generation = generation
 }
 
-/** All that makes the object a 422, metadata first. */
+/** All validation errors of an object, with metadata errors first. */
 export function validateObject<T extends ApiObject>(
   kind: Kind<T>,
   object: T,
@@ -63,7 +63,7 @@ export function validateObject<T extends ApiObject>(
   return context.lenient ? errors.filter(({ strictOnly }) => !strictOnly) : errors
 }
 
-/** Gives `draft` the old value of one top-level field, or takes the field away where the old object has none. */
+/** Copies one top-level field from the old object to `draft`, or deletes it if the old object has none. */
 function take<T extends ApiObject>(field: string, draft: T, old: T): void {
   const [to, from] = [fieldsOf(draft), fieldsOf(old)]
   if (from[field] === undefined) delete to[field]

@@ -25,7 +25,7 @@ function open(zone: string): Intl.DateTimeFormat | undefined {
       minute: "2-digit",
       second: "2-digit",
     })
-    // Names mean something in their own case only: they are files.
+    // Zone names are case-sensitive in Go, because they are file names.
     const { timeZone } = format.resolvedOptions()
     return timeZone !== zone && timeZone.toLowerCase() === zone.toLowerCase() ? undefined : format
   } catch {
@@ -33,10 +33,10 @@ function open(zone: string): Intl.DateTimeFormat | undefined {
   }
 }
 
-/** Whether the IANA database has a zone of that name: "Europe/Rome". */
+/** Whether the IANA database has a zone with this name, such as "Europe/Rome". */
 export const isTimeZone = (zone: string): boolean => zone === "UTC" || formatOf(zone) !== undefined
 
-/** How far the clocks of a zone are ahead of UTC at an instant; those of an unknown one are not. */
+/** A zone's offset from UTC at an instant, or 0 for an unknown zone. */
 export function zoneOffset(zone: string, at: Instant): Micros {
   const format = zone === "UTC" ? undefined : formatOf(zone)
   if (!format) return 0 as Micros

@@ -1,12 +1,15 @@
 import type { ResourceType } from "./resource-type.ts"
 
-/** Types by all the names that they may be called. */
+/** Looks up resource types by any of their names. */
 export interface TypeNames<T extends ResourceType = ResourceType> {
-  /** "po", "pods", "pod", "deploy.apps", "deployments.v1.apps", "pods.v1.": as kubectl names a resource; lower case. The first match wins. */
+  /**
+   * Resolves a lowercase resource name as kubectl does: "po", "pods", "pod", "deploy.apps", "deployments.v1.apps",
+   * "pods.v1.". The first match wins.
+   */
   byName(name: string): T | undefined
   /** `apiVersion` as objects carry it: "v1", "apps/v1". */
   byKind(apiVersion: string, kind: string): T | undefined
-  /** The types that hold a category, such as "all". */
+  /** The types in a category, such as "all". */
   inCategory(category: string): T[]
 }
 
@@ -14,7 +17,7 @@ export interface TypeNames<T extends ResourceType = ResourceType> {
 export const isPreferred = (type: ResourceType, types: readonly ResourceType[]): boolean =>
   types.find(({ group, plural }) => group === type.group && plural === type.plural) === type
 
-/** Names these types; where names meet, the earlier type has it, and a short name never hides another type's full name. */
+/** Indexes types by name. The earlier type wins a collision, and a short name never hides another type's full name. */
 export function nameTypes<T extends ResourceType>(types: readonly T[]): TypeNames<T> {
   const byKind = new Map<string, T>()
   const names = new Map<string, T>()

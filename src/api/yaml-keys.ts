@@ -1,7 +1,9 @@
 const isLetter = (character: string): boolean => /\p{L}/u.test(character)
 const isDigit = (character: string | undefined): boolean => character !== undefined && /\d/.test(character)
 
-/** The order of a mapping's keys in go-yaml 2: letters after other signs, runs of digits by their value ("a2" before "a10"). */
+/**
+ * go-yaml 2's key order: letters sort after other characters, and runs of digits by their value ("a2" before "a10").
+ */
 export function yamlKeyOrder(left: string, right: string): number {
   const [a, b] = [Array.from(left), Array.from(right)]
   const at = a.findIndex((character, i) => character !== b[i])
@@ -18,7 +20,7 @@ export function yamlKeyOrder(left: string, right: string): number {
 
 const byCode = (a: string, b: string): number => (a.codePointAt(0) as number) - (b.codePointAt(0) as number)
 
-/** Whether the digits before `at` say more than zero, so that a zero there has weight. */
+/** Whether the digits before `at` are non-zero, so that a zero at `at` is significant. */
 function followsNumber(characters: readonly string[], at: number): boolean {
   for (let i = at - 1; i >= 0 && isDigit(characters[i]); i--) if (characters[i] !== "0") return true
   return false

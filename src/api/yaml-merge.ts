@@ -2,7 +2,7 @@
 // js-yaml, keys that are already present always win.
 import { defineMappingTag, defineScalarTag, defineSequenceTag, mapTag, mergeTag, NOT_RESOLVED, seqTag } from "js-yaml"
 
-/** Stands for an unquoted `<<` until it is known to be a key. */
+/** A placeholder for an unquoted `<<` until it is known to be a key. */
 const mergeKey = Symbol("<<")
 const asValue = (value: unknown): unknown => (value === mergeKey ? "<<" : value)
 

@@ -1,5 +1,6 @@
-// Which plain scalars are numbers in Kubernetes' YAML library (go-yaml 2): those of YAML 1.1 (`0644`), but not of base 60 (`1:30` stays text), also
-// floats without a point (`1e3`) and Go's prefixes `0x`, `0o`, `0b`.
+// The plain scalars that Kubernetes' YAML library (go-yaml 2) parses as numbers: those of YAML 1.1 (`0644`) except base
+// 60 (`1:30` stays a string),
+// plus floats without a point (`1e3`) and Go's prefixes `0x`, `0o` and `0b`.
 
 const radixOf: Readonly<Record<string, number>> = { "0x": 16, "0o": 8, "0b": 2 }
 

@@ -1,15 +1,15 @@
 import { EVENT_ID, parseEvents, YAMLException } from "js-yaml"
 import { normalizeYaml } from "../base/yaml-normalize.ts"
 
-/** Where in a text something stands; lines and columns count from 1. */
+/** A position in a text. Lines and columns start at 1. */
 export interface YamlPlace {
   readonly line: number
   readonly column: number
 }
 
 /**
- * Finds fields of a text that holds one YAML document, by paths such as "spec.timeline[2].at"; of one that is not there the nearest above it
- * that is. The text was read before: what is no YAML has no places.
+ * Locates the fields of a single YAML document by paths such as "spec.timeline[2].at". A missing field resolves to its
+ * nearest existing ancestor. The text should already have been parsed, because invalid YAML yields no positions.
  */
 export function placesIn(text: string): (path: string) => YamlPlace {
   const offsets = new Map<string, number>()
@@ -27,10 +27,10 @@ export function placesIn(text: string): (path: string) => YamlPlace {
   }
 }
 
-/** A mapping or a list that is open. */
+/** A mapping or list that is being parsed. */
 interface Open {
   readonly path: string
-  /** The key that waits for its value; undefined where a key comes next. A list counts. */
+  /** The key whose value comes next, or undefined if a key comes next. A list uses `count` instead. */
   key: string | undefined
   count: number
   readonly isList: boolean
@@ -67,7 +67,9 @@ function collectOffsets(text: string, offsets: Map<string, number>): void {
   }
 }
 
-/** The path of what comes next in there; undefined where it is a key. A field stands where its key does. */
+/**
+ * The path of the next node in a collection, or undefined if that node is a key. A field's position is that of its key.
+ */
 function take(
   around: Open,
   offsets: Map<string, number>,

@@ -3,7 +3,10 @@ import { fromBase64 } from "../base/base64.ts"
 import { mapping, mergeKeyTags, sequence } from "./yaml-merge.ts"
 import { fraction, wholeNumber } from "./yaml-numbers.ts"
 
-/** Which plain scalars are numbers, booleans and nulls, as Kubernetes' YAML library (go-yaml 2) has it: YAML 1.1 (`yes`, `on`), with numbers of its own. Times stay text. */
+/**
+ * Numbers, booleans and nulls resolve as in Kubernetes' YAML library (go-yaml 2): YAML 1.1 (`yes`, `on`) with its own
+ * number syntax. Timestamps stay strings.
+ */
 const digits = "+-.0123456789".split("")
 
 const int = defineScalarTag<number>("tag:yaml.org,2002:int", {

@@ -1,8 +1,8 @@
 export type ScalarStyle = "plain" | "single" | "double" | "literal"
 
 /**
- * How a text is written: plain where it would be read back as this text, as a block where it has lines, quoted otherwise. The rules are
- * those of libyaml's emitter (yaml_emitter_analyze_scalar), with what go-yaml asks of it.
+ * Chooses a string's style: plain if it would parse back as the same string, a literal block if it has several lines,
+ * and quoted otherwise. The rules are those of libyaml's emitter (yaml_emitter_analyze_scalar), as go-yaml uses it.
  */
 export function scalarStyle(value: string, readsAsText: boolean, place: "key" | "value"): ScalarStyle {
   const { plain, single, block } = analyze(value)
@@ -40,7 +40,10 @@ function hasIndicators(value: string): boolean {
   return /:([\s\0]|$)/.test(value) || /(^|\s)#/.test(value)
 }
 
-/** Characters that only an escape can write: controls (a tab and a carriage return too), a byte order mark, and whatever lies beyond sixteen bits. */
+/**
+ * Whether a string has characters that need escaping: control characters (including tab and carriage return), a byte
+ * order mark, or anything beyond 16 bits.
+ */
 function hasSpecial(value: string): boolean {
   for (const character of value) {
     const code = character.codePointAt(0) as number

@@ -1,4 +1,4 @@
-/** js-yaml's complaints that are go-yaml's in other words. */
+/** js-yaml error messages, each with its go-yaml equivalent. */
 const goWords: readonly (readonly [reason: RegExp, words: string])[] = [
   [/^tab characters must not be used/, "found character that cannot start any token"],
   [/^bad indentation of a sequence entry/, "did not find expected key"],
@@ -8,7 +8,7 @@ const goWords: readonly (readonly [reason: RegExp, words: string])[] = [
   [/^unknown escape sequence/, "found unknown escape character"],
 ]
 
-/** What go-yaml says of the same text. */
+/** Translates a js-yaml error to go-yaml's message for the same text. */
 export function inGoWords(reason: string, text: string, position: number): string {
   const anchor = /^unidentified alias "(.*)"$/.exec(reason)
   if (anchor) return `unknown anchor '${anchor[1]}' referenced`
@@ -23,7 +23,7 @@ export function inGoWords(reason: string, text: string, position: number): strin
   return goWords.find(([shape]) => shape.test(reason))?.[1] ?? reason
 }
 
-/** Where a text is one for a tool that fills it in first, as Helm's are: a mapping in a mapping, without a value. */
+/** Matches an unrendered template expression, such as Helm's. YAML parses it as a mapping whose key is a mapping. */
 const templates = /\{\{-?\s*([^{}]*?)\s*-?\}\}/
 
 /** A second colon on the line reads as a mapping inside a scalar. */
@@ -32,7 +32,7 @@ function badEntry(rest: string): string {
   return /^:(\s|$)/.test(rest) ? "mapping values are not allowed in this context" : "did not find expected key"
 }
 
-/** By the quote or bracket that is open last. */
+/** The error for the innermost unclosed quote or bracket. */
 function leftOpen(before: string): string {
   const [, opener = "[", inside = ""] = /([[{]|(?<=[\s[{,])["'])([^[\]{}"']*)$/.exec(before) ?? []
   if (opener === '"' || opener === "'") return "found unexpected end of stream"
@@ -42,8 +42,9 @@ function leftOpen(before: string): string {
 }
 
 /**
- * A problem as go-yaml tells it: what its parser finds, by the line before, since it counts from 0 there; an alias or a key without any.
- * Upstream: the fail of its decoder.
+ * Formats an error as go-yaml does. Parser errors report the previous line, because go-yaml counts those from 0. Alias
+ * and key errors have no line.
+ * Upstream: the decoder's `fail`.
  */
 export function complaint({ line, message }: { readonly line: number; readonly message: string }): string {
   const shown = /^(unknown anchor|invalid map key)/.test(message)

@@ -5,7 +5,7 @@ import type { Json } from "../base/json.ts"
 import { toYaml } from "./yaml-writer.ts"
 
 describe("YAML as Kubernetes' tools write it", () => {
-  // What the real kubectl 1.36 makes of the same values.
+  // The output of the real kubectl 1.36 for the same values.
   test.each([
     ["", '""'],
     ["a", "a"],
@@ -56,14 +56,14 @@ describe("YAML as Kubernetes' tools write it", () => {
     expect(toYaml({ k: value })).toBe(`k: ${text}\n`)
   })
 
-  it("puts keys in order, lists at their key's level, and empty things in brackets", () => {
+  it("sorts keys, does not indent lists under their key, and writes empty collections inline", () => {
     const value = { b: [{ y: 1, x: [] }, [1, [2]], {}], a10: null, a2: { z: -0.5 }, "a.b": true, "1": "x", "": "" }
     expect(toYaml(value)).toBe(
       `"": ""\n"1": x\na.b: true\na2:\n  z: -0.5\na10: null\nb:\n- x: []\n  "y": 1\n- - 1\n  - - 2\n- {}\n`,
     )
   })
 
-  it("is read back as the same value", () => {
+  it("parses back to the same value", () => {
     const json = fc
       .jsonValue({ maxDepth: 4, noUnicodeString: false })
       .map((value) => JSON.parse(JSON.stringify(value)) as Json)

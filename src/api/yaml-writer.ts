@@ -4,8 +4,8 @@ import { fraction, wholeNumber } from "./yaml-numbers.ts"
 import { scalarStyle } from "./yaml-style.ts"
 
 /**
- * YAML as Kubernetes' tools write it (go-yaml 2 under sigs.k8s.io/yaml): keys in order, two spaces a level, lists not set in from their key,
- * long lines left long. `readYaml(toYaml(x))` is x.
+ * Writes YAML as Kubernetes' tools do (go-yaml 2 via sigs.k8s.io/yaml): sorted keys, two spaces per level, lists not
+ * indented under their key, and no line wrapping. Parsing the result returns the same value.
  */
 export function toYaml(value: Json): string {
   if (isObject(value) && Object.keys(value).length > 0) return mapping(value, 0)
@@ -39,7 +39,7 @@ function sequence(items: readonly Json[], depth: number): string {
   return items.map((item) => `${indentOf(depth)}- ${itemText(item, depth)}`).join("")
 }
 
-/** What stands after "- ": the first line of a mapping or list begins there. */
+/** The text after "- ". The first line of a mapping or list starts there. */
 function itemText(item: Json, depth: number): string {
   if (isObject(item) && Object.keys(item).length > 0) return mapping(item, depth + 1).slice(2 * (depth + 1))
   if (Array.isArray(item) && item.length > 0) return sequence(item, depth + 1).slice(2 * (depth + 1))
@@ -53,7 +53,7 @@ function scalar(value: Json, depth: number, place: "key" | "value"): string {
   return Array.isArray(value) ? "[]" : "{}"
 }
 
-/** Go writes floats from 1e21 on, and whole numbers of that size, with an exponent of at least two digits. */
+/** Go writes numbers from 1e21 upwards with an exponent of at least two digits. */
 const number = (value: number): string => String(value).replace(/e([+-])(\d)$/, "e$10$2")
 
 function text(value: string, depth: number, place: "key" | "value"): string {
@@ -74,7 +74,7 @@ const words = /^(~|null|Null|NULL|[yYnN]|yes|Yes|YES|no|No|NO|true|True|TRUE|fal
 const base60 = /^[-+]?\d[\d_]*(:[0-5]?\d)+(\.[\d_]*)?$/
 const time = /^\d{4}-\d\d?-\d\d?([Tt ]\d\d?:\d\d?:\d\d?(\.\d+)?(Z|[+-]\d\d:\d\d)?)?$/
 
-/** Whether a plain scalar of this text would be read as text, also by readers that know times and numbers of base 60. */
+/** Whether a plain scalar would parse as a string, even in parsers that support timestamps and base 60 numbers. */
 const isPlainText = (value: string): boolean =>
   value !== "" &&
   !words.test(value) &&

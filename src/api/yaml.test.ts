@@ -32,7 +32,7 @@ describe("YAML", () => {
     expect(valueOf(`a: ${text}`)).toEqual({ a: value })
   })
 
-  it("reads documents one by one, each with the line where it begins, and leaves empty ones out", () => {
+  it("returns each document with its first line, and skips empty ones", () => {
     const { documents, problem } = readDocuments(
       '# nothing\n---\na: 1\n--- # two\n\nb: |\n  ---\n  x\n---\n---\n{"c": [1]}\n',
     )
@@ -44,7 +44,7 @@ describe("YAML", () => {
     ])
   })
 
-  it("keeps what comes before a document that can't be read, and says where it breaks", () => {
+  it("keeps the documents before an invalid one, and reports the error's position", () => {
     const { documents, problem } = readDocuments("a: 1\n---\nmetadata:\n  name: bad\n   labels: {}\n")
     expect(documents).toHaveLength(1)
     expect(problem).toEqual({ line: 5, column: 10, message: "mapping values are not allowed in this context" })
@@ -60,7 +60,7 @@ describe("YAML", () => {
     ["a: *x", 1, "unknown anchor 'x' referenced"],
     ["- a\nb: 1", 2, "did not find expected <document start>"],
     ["a: .inf", 1, "a: Infinity is not a JSON number"],
-  ])("says what is wrong with %j in Kubernetes' words", (text, line, message) => {
+  ])("reports the error in %j with Kubernetes' message", (text, line, message) => {
     expect(readDocuments(text).problem).toMatchObject({ line, message })
   })
 
@@ -69,18 +69,18 @@ describe("YAML", () => {
     ["a:\n  b: 1\n c: 2", "yaml: line 2: did not find expected key"],
     ["a:\n  b: *c", "yaml: unknown anchor 'c' referenced"],
     ["a:\n  b: {{ .Values.b }}", 'yaml: invalid map key: map[interface {}]interface {}{".Values.b":interface {}(nil)}'],
-  ])("complains of %j as Kubernetes does, which counts some lines from 0", (text, said) => {
+  ])("formats the error in %j as Kubernetes does, which counts some lines from 0", (text, said) => {
     const { problem } = readDocuments(text)
     expect(problem && complaint(problem)).toBe(said)
   })
 
-  it("takes the last of two equal keys, as kubectl does, and tells of them", () => {
+  it("keeps the last of two duplicate keys, as kubectl does, and reports them", () => {
     expect(readDocuments("a: 1\nb: 2\na: 3\n").documents).toEqual([
       { value: { a: 3, b: 2 }, line: 1, twice: { line: 3, column: 1, message: "duplicated mapping key" } },
     ])
   })
 
-  it("refuses bombs and floods by name", () => {
+  it("rejects alias bombs and oversized input with specific messages", () => {
     const level = (i: number): string => `l${i}: &l${i} [${Array.from({ length: 9 }, () => `*l${i - 1}`).join(",")}]\n`
     const bomb = `l0: &l0 [x,x,x,x,x,x,x,x,x]\n${Array.from({ length: 9 }, (_, i) => level(i + 1)).join("")}`
     expect(readDocuments(bomb).problem?.message).toBe("the document holds more than 200000 values")
@@ -96,7 +96,7 @@ describe("YAML", () => {
     expect(readDocuments("[".repeat(1_000)).problem?.message).toMatch(/depth|nest/)
   })
 
-  it("never throws, and gives back what JSON says", () => {
+  it("never throws, and parses JSON to the same value", () => {
     fc.assert(fc.property(fc.string(), (text) => void readDocuments(text)))
     fc.assert(
       fc.property(

@@ -7,11 +7,11 @@ import { kubernetesSchema } from "./yaml-scalars.ts"
 import { splitDocuments, type DocumentText } from "../base/yaml-split.ts"
 import { inGoWords } from "./yaml-words.ts"
 
-/** A place in the text and what is wrong there; lines and columns count from 1. */
+/** An error and its position. Lines and columns start at 1. */
 export interface YamlProblem {
   readonly line: number
   readonly column: number
-  /** In the words of Kubernetes' YAML library where it has the same complaint. */
+  /** In the wording of Kubernetes' YAML library, if it has an equivalent error. */
   readonly message: string
 }
 
@@ -19,19 +19,19 @@ export interface YamlDocument {
   readonly value: Json
   /** The line on which the document's text begins: the one after its `---`. */
   readonly line: number
-  /** A key that stands twice in one mapping. kubectl takes the last value and says nothing; whoever edits the text should be told. */
+  /** A duplicate key in a mapping. kubectl silently keeps the last value, but an editor should warn about it. */
   readonly twice?: YamlProblem
 }
 
-/** The documents up to the first that can't be read, and why that one can't. */
+/** The documents before the first invalid one, and its error. */
 export interface YamlDocuments {
   readonly documents: readonly YamlDocument[]
   readonly problem?: YamlProblem
 }
 
 /**
- * Reads YAML, or JSON, which is YAML, as kubectl does: split into documents (yaml-split.ts), with go-yaml's lenient
- * syntax (yaml-normalize.ts) and YAML 1.1 scalars (yaml-scalars.ts). Documents that hold nothing are left out. Never throws.
+ * Parses YAML or JSON as kubectl does: split into documents (yaml-split.ts), with go-yaml's lenient syntax
+ * (yaml-normalize.ts) and YAML 1.1 scalars (yaml-scalars.ts). Empty documents are skipped. Never throws.
  */
 export function readDocuments(text: string): YamlDocuments {
   if (text.length > yamlCharactersMax)

@@ -111,7 +111,7 @@ export function evaluateAdmission(text: string, variable: Variables): Evaluation
   }
 }
 
-/** An evaluation's error in the words of the API server. */
+/** Formats an evaluation error as the API server does. */
 export const failureText = (expression: string, error: string): string =>
   `expression '${expression}' resulted in error: ${error}`
 

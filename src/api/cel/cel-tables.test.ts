@@ -25,7 +25,7 @@ const saidOf = (value: Json, schema: Schema, old?: Json): readonly string[] =>
   judge(value, schema, old, "root").errors.map(fieldErrorText)
 const areAll = (said: readonly string[], wanted: readonly string[] = []): boolean =>
   said.length === wanted.length && wanted.every((text) => said.some((each) => each.includes(text)))
-/** The tests of oldSelf as an optional say so of every rule. */
+/** Sets optionalOldSelf on every rule, as upstream's tests of that option do. */
 const optionalIn = (schema: Schema): Schema =>
   JSON.parse(JSON.stringify(schema).replaceAll('"rule":', '"optionalOldSelf":true,"rule":')) as Schema
 const isOptional = ({ schema, obj, oldObj, errors }: RuleRow): boolean =>
@@ -50,7 +50,7 @@ function library({
   try {
     const value = evaluate(expression, undefined, () => {})
     if (expectRuntimeErr !== "") return false
-    // What an object of Go's is, rows do not tell.
+    // The rows do not include the contents of Go objects.
     return typeof expectResult === "object"
       ? isDeepStrictEqual(expectResult, {}) === isDeepStrictEqual(value, none)
       : (typeof value === "bigint" ? Number(value) : value) === expectResult
@@ -119,10 +119,10 @@ const runners: Readonly<Record<string, Runner>> = {
 
 const listFile = new URL("cel-failing.txt", import.meta.url)
 
-describe("Kubernetes' own expectations of rules", () => {
+describe("upstream's CEL test tables", () => {
   const cases = tables.flatMap((name) => readTable(name) ?? [])
   test.skipIf(cases.length === 0)(
-    "hold for all rows but those on the list, which only shrinks (needs tables/: set ORRERY_SHARED to the folder that holds it)",
+    "pass, except for a list of known failures that may only shrink (needs tables/: set ORRERY_SHARED to the folder that holds it)",
     () => {
       const failing = cases
         .filter(

@@ -16,7 +16,7 @@ const say = (text: string): string => {
   return "error" in found ? found.error : found.type
 }
 
-test("expressions give a type, and those that are wrong what a real server says", () => {
+test("valid expressions yield their type, and invalid ones a real server's error", () => {
   expect(say("self.replicas < 5 && self.name.startsWith('a')")).toBe("bool")
   expect(say("self.ports.all(each, each.port > 0)")).toBe("bool")
   expect(say("self.name == 1")).toBe(
@@ -41,7 +41,7 @@ test("doubled dots and missing operands are syntax errors", () => {
   expect(say("(1 <= )")).toContain("1:7: Syntax error: mismatched input ')' expecting")
 })
 
-test("what is not known to be wrong passes", () => {
+test("expressions with no detectable error pass", () => {
   for (const text of [
     "Object{spec: Object.spec{replicas: 1}}",
     "self.?name.orValue('a') == 'a'",
@@ -52,6 +52,6 @@ test("what is not known to be wrong passes", () => {
     expect(say(text)).not.toContain("ERROR")
 })
 
-test("the API does not mix ints and doubles, as lessons do", () => {
+test("the API, unlike lessons, does not mix ints and doubles", () => {
   expect(checkExpression("1 + 1.5", {})).toEqual({ error: expect.stringContaining("'_+_' applied to '(int, double)'") })
 })

@@ -5,18 +5,18 @@ import type { FieldError } from "../field-error.ts"
 import { kubernetesLibrary } from "./library.ts"
 import { isOne, type Schema } from "../custom-resources/structural-schema.ts"
 
-/** What a name stands for: a type by name, "dyn" where nothing is known, or what a schema says. */
+/** The type of each variable: a type name, "dyn" if unknown, or a schema. */
 export type Names = Readonly<Record<string, string | { readonly schema: Schema }>>
 
 export type Checked = { readonly error: string; readonly strictOnly?: true } | { readonly type: string }
 
-/** The error of a field whose expression was refused. */
+/** Copies the `strictOnly` flag of a failed check to its field error. */
 export const asChecked = (error: FieldError, checked: Checked): FieldError =>
   "error" in checked && checked.strictOnly ? { ...error, strictOnly: true } : error
 
 /**
- * What a real server's compiler says against an expression, or the type that it gives. We know the frequent mistakes: names and fields that
- * are not there, and types that do not go together. Of the rest we say nothing, and take the expression as it is.
+ * Returns the type of an expression, or the error that a real server's compiler reports. Only common mistakes are
+ * detected: undeclared names and fields, and mismatched types. Anything else is accepted.
  */
 export function checkExpression(text: string, names: Names): Checked {
   const syntaxErrors: string[] = []
@@ -35,7 +35,7 @@ const literals =
 const binaryOperator = String.raw`&&|\|\||[=!<>]=|[+*/%<>]`
 const missingOperand = new RegExp(String.raw`(?:^|(?:${binaryOperator})(?!=))\s*(${binaryOperator}|[)\]])`)
 
-/** Of an expression that our parser cannot read: mistakes that no syntax of CEL allows. */
+/** For an expression that our parser cannot read, detects punctuation that is invalid in any CEL. */
 function checkPunctuation(text: string): Checked {
   const bare = text.replaceAll(literals, (literal) => "x".repeat(literal.length))
   if (bare.includes("//")) return { type: "dyn" }
@@ -53,7 +53,7 @@ function checkPunctuation(text: string): Checked {
   return refused(at, `${isExtra ? "extraneous" : "mismatched"} input '${token}' expecting ${operands}`)
 }
 
-/** An error with its place, as cel-go shows it. */
+/** Formats an error with its position, as cel-go does. */
 function shown(text: string, at: number, why: string): string {
   const before = text.slice(0, at).split("\n")
   const column = before.at(-1)?.length ?? 0
@@ -62,7 +62,7 @@ function shown(text: string, at: number, why: string): string {
 
 const closing: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" }
 
-/** The sign that would close the last bracket that is open at the end. */
+/** The character that would close the innermost bracket left open. */
 function unclosed(text: string): string | undefined {
   const open: string[] = []
   for (const [sign] of text.replaceAll(/"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/g, "").matchAll(/[()[\]{}]/g)) {
@@ -76,7 +76,9 @@ function unclosed(text: string): string | undefined {
 const operands =
   "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}"
 
-/** The parts of an expression; undefined where it cannot be read. Then it is said why, but for what a real server may well read. */
+/**
+ * Parses an expression, or returns undefined. Syntax errors go to `report`, unless a real server might accept the text.
+ */
 function read(text: string, say: (at: number, why: string) => unknown): Node | undefined {
   try {
     return parse(text)

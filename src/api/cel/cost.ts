@@ -11,12 +11,12 @@ const bytesPerCharacter = 4
 const listCreationCost = 10
 const mapCreationCost = 30
 
-/** What is known about a value before the rule runs. */
+/** The bounds on a value that are known before the rule runs. */
 interface Bound {
   readonly form: "string" | "list" | "map" | "other"
-  /** Its greatest length. */
+  /** Its maximum length. */
   readonly size: number
-  /** Of the items of a list, or the values of a map. */
+  /** The bounds of a list's items or a map's values. */
   readonly item?: Bound
   readonly schema?: Schema
 }
@@ -72,7 +72,7 @@ function boundOf(schema: Schema): Bound {
   return text(choices.length > 0 ? Math.max(...choices) : contentBytesMax)
 }
 
-/** The greatest cost of one evaluation of a rule on a value of the schema. */
+/** The maximum cost of one evaluation of a rule on a value of the schema. */
 export function estimateCost(rule: Node, schema: Schema): number {
   const self = boundOf(schema)
   return estimate(rule, new Map(Object.entries({ self, oldSelf: self }))).cost
@@ -137,7 +137,7 @@ function operatorEstimate(operator: string, left: Bound, right: Bound): Estimate
   return { cost: scans ? scan(Math.min(left.size, right.size)) : 1, bound: scalar }
 }
 
-/** What a macro costs once, and for each item, besides its own expressions. */
+/** A macro's fixed cost and cost per item, excluding its own expressions. */
 const macros: ReadonlyMap<string, { readonly once: number; readonly each: number }> = new Map([
   ["all", { once: 1, each: 3 }],
   ["exists", { once: 1, each: 4 }],

@@ -7,7 +7,7 @@ import type { Schema } from "../custom-resources/structural-schema.ts"
 import { listOf, type Key, type List, type Value } from "../../cel/values.ts"
 
 const text: Schema = { type: "string" }
-/** What rules see of each resource, whatever its schema has. */
+/** The fields that rules can read on every resource, whatever its schema declares. */
 const ofResources: Readonly<Record<string, Schema>> = {
   apiVersion: text,
   kind: text,
@@ -19,7 +19,7 @@ function ofResource(name: string, { properties = {} }: Schema = {}): Schema | un
   return usual?.properties ? { ...usual, properties: { ...properties[name]?.properties, ...usual.properties } } : usual
 }
 
-/** A value as rules see it: with the types and fields of its schema, and no others. */
+/** Converts a JSON value to a CEL value with the types of its schema. Fields outside the schema are dropped. */
 export function valueOf(value: Json, schema: Schema | undefined, isRoot = false): Value {
   if (Array.isArray(value)) return listIn(value as readonly Json[], schema)
   if (isObject(value)) return fieldsIn(value, schema, isRoot || schema?.["x-kubernetes-embedded-resource"] === true)

@@ -16,7 +16,7 @@ import { textOf, type Standard } from "../../cel/library/strings.ts"
 import { listOf, NoValue, optionalOf, type Fields, type Url, type Value } from "../../cel/values.ts"
 import { compareVersions, versions } from "./semver.ts"
 
-/** A function that reads a text as something, and the one that says whether it is that. */
+/** Builds a pair of CEL functions: one parses a string as a type, and the other tests whether it can be parsed. */
 const reader = <T>(
   read: (text: string) => T | undefined,
   make: (read: T) => Value,
@@ -53,7 +53,7 @@ const urls = reader(
   (text) => `URL parse error during conversion from string: parse ${JSON.stringify(text)}: invalid URI for request`,
 )
 
-/** As Go reads the address of a request: one that begins with a scheme or with a slash. */
+/** Parses a URL like Go's request URI parser: it must start with a scheme or a slash. */
 function urlOf(text: string): Url | undefined {
   const [, scheme = "", host = "", path = "", query = ""] =
     /^(?:([A-Za-z][A-Za-z\d+.-]*):)?(?:\/\/(?:[^/?@]*@)?([^/?]*))?([^?]*)(?:\?([^]*))?$/.exec(
@@ -132,7 +132,7 @@ const numberOf =
   ([version]) =>
     only(version, "semver").numbers[place]
 
-/** A beginning may end in a dash, as something follows. */
+/** The format of a name prefix, which may end in a dash. */
 const beginning =
   (format: Format): Format =>
   (text) =>
@@ -157,7 +157,10 @@ const formats: Readonly<Record<string, Format>> = {
   datetime: plain("datetime", "invalid datetime"),
 }
 
-/** Kubernetes' own functions, of addresses, amounts and formats. https://kubernetes.io/docs/reference/using-api/cel/#cel-options-language-features-and-libraries */
+/**
+ * Kubernetes' CEL libraries for URLs, addresses, quantities, versions and formats.
+ * https://kubernetes.io/docs/reference/using-api/cel/#cel-options-language-features-and-libraries
+ */
 export const kubernetesLibrary: Library = {
   ...standardLibrary,
   url: urls.of,

@@ -3,7 +3,7 @@ import { NoValue, type Version } from "../../cel/values.ts"
 
 const shape = /^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)(?:-([\dA-Za-z-]+(?:\.[\dA-Za-z-]+)*))?(?:\+[\dA-Za-z.-]+)?$/
 
-/** "v1.02" → "1.2.0", for whoever takes less than a whole version. */
+/** Normalizes a partial version: "v1.02" → "1.2.0". */
 function completed(text: string): string {
   const [, numbers = "", rest = ""] = /^v?(\d+(?:\.\d+)*)(.*)$/.exec(text) ?? []
   const parts = numbers.split(".").map((part) => part.replace(/^0+(?=\d)/, ""))

@@ -9,31 +9,31 @@ import { kubernetesLibrary } from "./library.ts"
 import { valueOf } from "./from-schema.ts"
 import { NoValue, optionalOf, type Value } from "../../cel/values.ts"
 
-/** So many steps the rules of one object may take together. */
+/** The evaluation budget, in steps, for all rules of one object. */
 const stepsMax = 1_000_000
 
-/** What rules say against an object. */
+/** The result of evaluating an object's validation rules. */
 export interface Judgement {
   readonly errors: readonly FieldError[]
-  /** Of what is as it was before: that may stay as it is, and is told. */
+  /** Failures on unchanged values, which are ratcheted to warnings. */
   readonly warnings: readonly string[]
 }
 
 interface Place {
   readonly value: Json
-  /** What it is. */
+  /** The schema of the value. */
   readonly schema: Schema
-  /** The schema whose rules are looked at: the same, or one of those that it puts together (`allOf`). */
+  /** The schema whose rules are evaluated: `schema` itself, or one of its `allOf` members. */
   readonly ruled: Schema
   readonly at: string
   readonly isRoot: boolean
-  /** The value before, where it is known which one that was; null where there was none. */
+  /** The corresponding old value, or null if there is none or it cannot be identified. */
   readonly old: Json
-  /** Whether it, or the nearest value around it that can be found again, is as it was. */
+  /** Whether the value, or its nearest ancestor that has a corresponding old value, is unchanged. */
   readonly isOld: () => boolean
 }
 
-/** Judges an object by the rules of its schema (`x-kubernetes-validations`). Upstream: cel's Validator. */
+/** Evaluates the rules of a schema (`x-kubernetes-validations`) on an object. Upstream: cel's Validator. */
 export function judge(value: Json, schema: Schema, old: Json | undefined, at = ""): Judgement {
   const judge = new Judge()
   try {
@@ -67,7 +67,10 @@ interface ReadRule {
 
 const read = new WeakMap<Rule, ReadRule | "unread">()
 
-/** A rule, ready to be asked. Of one that is not understood whoever defined it was told. */
+/**
+ * Compiles a rule, with caching. Returns undefined for unsupported CEL, which already caused a warning when the CRD was
+ * written.
+ */
 function readRule(rule: Rule): ReadRule | undefined {
   const known = read.get(rule)
   if (known) return known === "unread" ? undefined : known
@@ -95,7 +98,7 @@ class Judge implements Judgement {
 
   look(place: Place): void {
     const { value, ruled } = place
-    // Null is judged by the rules of what holds it.
+    // Only the parent's rules apply to a null value.
     if (value === null) return
     this.#rules(place, ruled["x-kubernetes-validations"] ?? [])
     for (const each of ruled.allOf ?? []) this.look({ ...place, ruled: each, isOld: () => false })
@@ -103,7 +106,7 @@ class Judge implements Judgement {
     else if (isObject(value)) for (const name of Object.keys(value)) this.#field(place, name, value[name] ?? null)
   }
 
-  /** Of lists only those whose items have keys can be compared item by item. */
+  /** Items can be matched with old ones only in lists of type "map". */
   #items({ schema, ruled, at, old, isOld }: Place, items: readonly Json[]): void {
     const inner = schemaOfItems(ruled)
     if (!inner) return
@@ -130,7 +133,7 @@ class Judge implements Judgement {
     const inner = schemaOfField(ruled, name)
     if (!inner) return
     const before = isObject(old) && Object.hasOwn(old, name) ? old[name] : undefined
-    // An object is always in the version in which it is asked for.
+    // The old object is converted to the requested version, so these fields never count as unchanged.
     const isVersion = isRoot && (name === "apiVersion" || name === "kind")
     this.look({
       value,
@@ -193,7 +196,7 @@ class Judge implements Judgement {
     this.errors.push(invalid(at, type, why))
   }
 
-  /** What the rule's own expression says of it, where that can be shown. */
+  /** Evaluates the rule's messageExpression. Returns undefined unless it yields a usable message. */
   #message(expression: Expression | undefined, names: Names): string | undefined {
     if (!expression) return undefined
     try {
@@ -201,7 +204,7 @@ class Judge implements Judgement {
       const line = typeof message === "string" ? message.trim() : ""
       return line === "" || line.includes("\n") || byteLength(line) > 5_120 ? undefined : line
     } catch (error) {
-      // The refusal counts also where no step is left for its own words.
+      // The rule still fails if its message cannot be evaluated within the budget.
       if (error instanceof NoValue || error instanceof Exhausted) return undefined
       throw error
     }

@@ -9,10 +9,12 @@ import type { Version } from "./definition.ts"
 
 type Printed = NonNullable<Version["additionalPrinterColumns"]>[number]
 
-/** What is shown of kinds that say nothing of it. */
+/** The columns of a kind that defines none. */
 const usual: readonly Printed[] = [{ name: "Age", type: "date", jsonPath: ".metadata.creationTimestamp" }]
 
-/** The name, and what a definition wants to be shown; nothing after a column whose path is none. Upstream: tableconvertor. */
+/**
+ * The name column and the CRD's printer columns, up to the first one with an invalid path. Upstream: tableconvertor.
+ */
 export function columnsOf({ additionalPrinterColumns: printed = [] }: Version): readonly ColumnOptions<ApiObject>[] {
   const columns: ColumnOptions<ApiObject>[] = [nameColumn]
   for (const column of printed.length > 0 ? printed : usual) {
@@ -46,7 +48,7 @@ function columnOf(
   }
 }
 
-/** The first that is found; null where nothing is. */
+/** The first match of a path, or null. */
 export function firstAt(path: JsonPath, object: Json): Json {
   try {
     return path.find(object)[0]?.[0] ?? null
@@ -56,7 +58,7 @@ export function firstAt(path: JsonPath, object: Json): Json {
   }
 }
 
-/** A value as a column of that type shows it; null where it is of another. */
+/** Converts a value to a cell of the column's type, or null if it has another type. */
 export function cellOf(type: string, value: Json, now: Instant): Json {
   if (value === null) return null
   if (type === "string") return valueText(value)

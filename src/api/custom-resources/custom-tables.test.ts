@@ -24,22 +24,22 @@ import { valueErrors } from "./value-errors.ts"
 import { knownFormat } from "./value-formats.ts"
 import { byAge } from "./version-order.ts"
 
-/** Whether a row holds. Each runner knows the columns of its own table. */
+/** Whether a row passes. Each runner handles the columns of its own table. */
 type Runner = (row: never) => boolean
 
 const tables = ["crd-definitions", "crd-pruning-and-defaulting", "crd-printer-columns", "crd-validation", "versions"]
 
-/** Rows hold objects as they are, or as text. */
+/** Rows hold objects either as values or as JSON text. */
 const jsonOf = (given: Json): Json => (typeof given === "string" ? (JSON.parse(given) as Json) : draftOf(given))
 
-/** Rows write whole numbers that JavaScript would round as texts. */
+/** Rows store large integers as strings. This converts them to (rounded) numbers. */
 const rounded = <T>(row: T): T => JSON.parse(JSON.stringify(row).replaceAll(/\{"\$int64":"(-?\d+)"\}/g, "$1")) as T
 
 const texts = (errors: readonly FieldError[]): string[] => errors.map(fieldErrorText).toSorted()
 const isSame = (a: unknown, b: unknown): boolean =>
   isDeepStrictEqual(JSON.parse(JSON.stringify(a ?? null)), JSON.parse(JSON.stringify(b ?? null)))
 
-/** A kind whose definition says this of its one version. */
+/** The kind of a CRD whose only version has these fields. */
 function kindWith(more: Partial<Version>): Kind {
   const version = { name: "v1", served: true, storage: true, ...more } as Version
   const names = { kind: "Foo", plural: "foos", singular: "foo", listKind: "FooList" }
@@ -254,7 +254,7 @@ const runners: Readonly<Record<string, Runner>> = {
       ([field, value]) => fieldValue(kindWith({ selectableFields }), obj, field) === value,
     ),
   Test_cellForJSONValue({ headerType, value, want = null }: { headerType: string; value: Json; want?: Json }) {
-    // The server makes texts of everything; the function that the row is about is only asked for texts.
+    // The server stringifies any value, while upstream's function under test only receives strings.
     if (headerType === "string" && typeof value !== "string")
       return cellOf(headerType, value, instant(0)) === JSON.stringify(value)
     return isSame(cellOf(headerType, value, parseInstant("2026-11-20T18:43:30Z") ?? instant(0)), want)
@@ -326,7 +326,7 @@ const runners: Readonly<Record<string, Runner>> = {
 
 const listFile = new URL("custom-failing.txt", import.meta.url)
 
-describe("Kubernetes' own expectations of custom resources", () => {
+describe("upstream's custom resource test tables", () => {
   const cases = tables
     .flatMap((name) => readTable(name) ?? [])
     .filter(
@@ -334,7 +334,7 @@ describe("Kubernetes' own expectations of custom resources", () => {
         !id.includes("version") || id.includes("apiextensions") || name === "TestCompareKubeAwareVersionStrings",
     )
   test.skipIf(cases.length === 0)(
-    "hold for all rows but those on the list, which only shrinks (needs tables/: set ORRERY_SHARED to the folder that holds it)",
+    "pass, except for a list of known failures that may only shrink (needs tables/: set ORRERY_SHARED to the folder that holds it)",
     () => {
       const failing = cases
         .filter((item) => !runners[item.test ?? ""]?.(rounded(item.value) as never))

@@ -6,10 +6,10 @@ import { embeddedErrors, readEmbedded } from "./embedded.ts"
 import { metaFields, prune } from "./shape.ts"
 import { valueErrors } from "./value-errors.ts"
 
-/** The resource around a schema: to judge what is filled in to its metadata, all of it is looked at. */
+/** The resource that encloses a schema. A default inside its metadata is validated as part of the whole resource. */
 interface Around {
   readonly schema: Schema
-  /** The resource with that value where the schema stands. */
+  /** Builds the resource with a value at the schema's position. */
   readonly holding: (value: Json) => Json
   readonly inMeta: boolean
 }
@@ -20,7 +20,7 @@ const resourceOf = (schema: Schema): Around => ({
   inMeta: false,
 })
 
-/** Why what a schema fills in would itself be refused. Upstream: defaulting's ValidateDefaults. */
+/** Validates the default values of a schema against that schema. Upstream: defaulting's ValidateDefaults. */
 export function defaultErrors(schema: Schema, at: string): FieldError[] {
   const root: Schema = { ...schema, "x-kubernetes-embedded-resource": true }
   return errorsIn(root, at, resourceOf(root))

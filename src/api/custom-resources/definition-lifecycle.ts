@@ -9,16 +9,16 @@ import { withCondition } from "./names.ts"
 import { schemasOfCustom } from "./open-api.ts"
 import { byAge } from "./version-order.ts"
 
-/** A definition has it until the objects of its kind are gone. */
+/** The finalizer that a CRD keeps until its custom objects are deleted. */
 export const cleanup = "customresourcecleanup.apiextensions.k8s.io"
 
-/** What CustomResourceDefinitions do. */
+/** The effects of CustomResourceDefinitions on the API server. */
 export const defining = {
-  /** The registry, and the kinds that these definitions make. */
+  /** Returns the registry extended with the kinds of these CRDs. */
   extend(registry: Registry, definitions: readonly ApiObject[]): Registry {
     const added: Kind[] = []
     for (const kind of definitions.flatMap((definition) => kindsOf(definition as Definition))) {
-      // Names are accepted once only; but whoever writes a status may say what he likes.
+      // Accepted names are normally unique, but a client can write any status.
       const isTaken =
         (registry.byResource(kind.group, kind.version, kind.plural) ?? registry.byKind(kind.apiVersion, kind.kind)) ||
         added.some(
@@ -28,9 +28,9 @@ export const defining = {
     }
     return registry.with(added.toSorted((a, b) => byAge(a.version, b.version)))
   },
-  /** What OpenAPI documents tell of such kinds and of their lists, given the schemas of the API's own. */
+  /** The OpenAPI schemas of custom kinds and their lists, given the built-in schemas. */
   schemas: schemasOfCustom,
-  /** A definition that is deleted: it goes after the objects of its kind. */
+  /** Marks a CRD for deletion. It is removed after its custom objects. */
   close(object: ApiObject, now: Instant): ApiObject {
     const draft = draftOf(object) as Definition
     const { metadata } = draft

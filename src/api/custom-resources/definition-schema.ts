@@ -10,7 +10,7 @@ import { isMessage } from "../kinds/string-formats.ts"
 import { internalForm } from "../kinds/internal-form.ts"
 import { isOne, structuralErrors, type Rule, type Schema } from "./structural-schema.ts"
 
-/** A schema within another: where it stands, and what may not be said there. */
+/** A nested schema, with its path and the restrictions that apply there. */
 interface Place {
   readonly schema: Schema
   readonly at: string
@@ -25,31 +25,31 @@ const throughout =
   (schema, at) =>
     everywhere(schema, at).flatMap(check)
 
-/** Checks that came one after the other: what a definition had wrong before one of them may stay. */
+/** Checks that upstream added over time. An update skips each check that the old schema already failed. */
 const checks: readonly Check[] = [
   (schema, at) => (everywhere(schema, at).every(isReadable) ? structuralErrors(schema, at) : []),
   ...[placeErrors, typeErrors, setErrors, keyErrors].map(throughout),
 ]
 
-/** Upstream: validateCustomResourceDefinitionValidation. What rules cost is in rule-limits.ts. */
+/** Upstream: validateCustomResourceDefinitionValidation. The cost limits of rules are in rule-limits.ts. */
 export function schemaErrors(schema: Schema, at: string, old: Schema | undefined): FieldError[] {
   const errors = [
     ...(schema.nullable ? [forbidden(`${at}.nullable`, "nullable cannot be true at the root")] : []),
     ...checks.flatMap((check) => (old && check(old, at).length ? [] : check(schema, at))),
   ]
   if (structuralErrors(schema, at).length) return errors
-  // Rules are read where the schema around them is right.
+  // Rules are compiled only where the enclosing schema is valid.
   const isRight = (place: Place): boolean => !errors.some(({ field }) => field.startsWith(place.at))
   return [...errors, ...defaultErrors(schema, at), ...everywhere(schema, at).filter(isRight).flatMap(compiledErrors)]
 }
 
-/** Formats that say nothing to the server. */
+/** The formats in a schema that the server does not recognize. */
 export const unknownFormats = (schema: Schema): string[] =>
   everywhere(schema, "").flatMap(({ schema: { type = "", format = "" } }) =>
     format && !knownFormat({ type, format }) ? [format] : [],
   )
 
-/** What rules say that is not understood here. */
+/** The CEL features in a schema's rules that are not simulated. */
 export const unreadRules = (schema: Schema | undefined): string[] =>
   schema
     ? [
@@ -115,13 +115,13 @@ const unsupported = ["id", "additionalItems", "patternProperties", "definitions"
 const says = ({ schema }: Place, field: string): boolean =>
   Boolean((schema as Readonly<Record<string, unknown>>)[field])
 
-/** Whether a schema uses no more than structural ones know of; else only that is said. */
+/** Whether a schema uses only keywords that structural schemas support. If not, the structural checks are skipped. */
 const isReadable = (place: Place): boolean =>
   place.schema["x-kubernetes-preserve-unknown-fields"] !== false &&
   !Array.isArray(place.schema.items) &&
   !unsupported.some((field) => says(place, field))
 
-/** What JSON Schema has and definitions must not: the field, when it is refused, and why. */
+/** JSON Schema features that CRDs must not use: the field, the condition for rejecting it, and the message. */
 const refused: readonly (readonly [string, (place: Place) => boolean, string])[] = [
   ...unsupported.map((field) => [field, (place: Place) => says(place, field), `${field} is not supported`] as const),
   ["type", ({ schema }) => schema.type === "null", "type cannot be set to null, use nullable as an alternative"],
@@ -164,7 +164,7 @@ function placeErrors(place: Place): FieldError[] {
   ]
 }
 
-/** Only objects are maps of some kind, and only arrays are lists of some kind. */
+/** A map type is valid only on objects, and a list type only on arrays. */
 function kindOfErrors(
   schema: Schema,
   field: "x-kubernetes-map-type" | "x-kubernetes-list-type",
@@ -182,7 +182,7 @@ function kindOfErrors(
   ]
 }
 
-/** Lists whose items are told apart by some of their fields. */
+/** Validates the keys of a list of type "map". */
 function mapKeysErrors(
   { items, "x-kubernetes-list-type": listType, "x-kubernetes-list-map-keys": keys = [] }: Schema,
   at: string,
@@ -229,7 +229,7 @@ function typeErrors({ schema: { type }, at }: Place): FieldError[] {
   return type ? oneOf(`${at}.type`, type, types) : []
 }
 
-/** What is in a set is changed as a whole. */
+/** The items of a set must be atomic. */
 function setErrors({ schema: { type: own, items, "x-kubernetes-list-type": listType }, at }: Place): FieldError[] {
   if (own !== "array" || listType !== "set" || !isOne(items)) return []
   const { type, "x-kubernetes-list-type": inner, "x-kubernetes-map-type": mapType } = items as Schema
@@ -288,7 +288,7 @@ function ruleErrors(
   ]
 }
 
-/** Without a message a refusal shows the rule, in one line. */
+/** Without a message, the error shows the rule, which must then be a single line. */
 const messageErrors = (rule: string, message: string, at: string): FieldError[] =>
   !message && /[\n\r]/.test(rule)
     ? [required(at, "message must be specified if rule contains line breaks")]
@@ -302,7 +302,7 @@ const isPathIn =
     ...(typeof schemaAt(schema, path) === "string" ? ["must be a valid path"] : []),
   ]
 
-/** What the expressions of a rule must give, and what is said if they cannot be read or give something else. */
+/** The required result type of each expression in a rule, with the messages for a compile error and a wrong type. */
 const expressions = {
   rule: { type: "bool", unread: "compilation failed", other: "cel expression must evaluate to a bool" },
   messageExpression: {
@@ -312,7 +312,7 @@ const expressions = {
   },
 } as const
 
-/** Upstream: what cel.Compile says of the rules of one schema. */
+/** Compiles the rules of one schema. Upstream: cel.Compile. */
 function compiledErrors({ schema, at }: Place): FieldError[] {
   const self = {
     schema: schema.properties
@@ -344,7 +344,7 @@ function compiledErrors({ schema, at }: Place): FieldError[] {
 const escapes: Readonly<Record<string, string>> = { a: "\u0007", b: "\b", f: "\f", n: "\n", r: "\r", t: "\t", v: "\v" }
 const unescaped = (text: string): string => text.replace(/\\(.)/g, (_, sign: string) => escapes[sign] ?? sign)
 
-/** The schema that a path such as ".spec.labels['a/b']" leads to, or why it leads nowhere. Upstream: cel's ValidFieldPath. */
+/** The schema at a path such as ".spec.labels['a/b']", or an error message. Upstream: cel's ValidFieldPath. */
 export function schemaAt(schema: Schema, path: string): Schema | string {
   let found: Schema = schema
   const steps = [...path.matchAll(/\.([^.[\]]+)|\['((?:[^'\\]|\\.)*)'\]/g)]

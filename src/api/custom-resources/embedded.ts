@@ -9,9 +9,10 @@ import type { Schema } from "./structural-schema.ts"
 import { pathTo } from "./list-errors.ts"
 import { schemaOfField, schemaOfItems, type Fields } from "./shape.ts"
 
-// Resources within resources (x-kubernetes-embedded-resource): they have a kind, a version and metadata like all others.
+// Embedded resources (x-kubernetes-embedded-resource), which have a kind, an apiVersion and metadata like any other
+// object.
 
-/** Metadata as every type has it; the paths of what it does not know begin at the object. */
+/** Decodes an ObjectMeta. The paths of unknown fields are relative to the root object. */
 export function readMetadata(
   metadata: Json,
   at: string,
@@ -24,7 +25,10 @@ export function readMetadata(
   })
 }
 
-/** Brings the metadata of resources within a value into their normal form; gives the paths of fields that were none, or what they cannot be read for. Upstream: objectmeta's Coerce. */
+/**
+ * Normalizes the metadata of embedded resources in place. Returns the paths of unknown fields, or a decoding error.
+ * Upstream: objectmeta's Coerce.
+ */
 export function readEmbedded(value: Json, schema: Schema | undefined, at = ""): readonly string[] | FieldError {
   const unknown: string[] = []
   const path = (name: string): string => (at === "" ? name : `${at}.${name}`)
@@ -66,7 +70,7 @@ function partsOf(value: Json, schema: Schema | undefined, at: string): readonly 
     : []
 }
 
-/** What is wrong with resources within a value. Upstream: objectmeta's Validate. */
+/** Validates the embedded resources in a value. Upstream: objectmeta's Validate. */
 export function embeddedErrors(value: Json, schema: Schema | undefined, at = ""): FieldError[] {
   const own = schema?.["x-kubernetes-embedded-resource"] && isObject(value) ? resourceErrors(value, at) : []
   return [...own, ...partsOf(value, schema, at).flatMap(({ inner, of, path }) => embeddedErrors(inner, of, path))]

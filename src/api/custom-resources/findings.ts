@@ -1,14 +1,14 @@
 import type { FieldError } from "../field-error.ts"
 
-/** Something that is wrong with a value, and the words in which JSON Schema's validator complains: what is said in the same ones is told once. */
+/** A validation error, with the JSON Schema validator's message. Errors with the same message are reported once. */
 export interface Complaint {
   readonly words: string
   readonly error: FieldError
 }
 
 /**
- * What a look at a value found. Of several schemas of which none fits the one is told that came nearest: that in which most has been looked at and was as it
- * should be, counted as kube-openapi counts.
+ * The result of validating a value. If none of several alternative schemas matches, the closest is reported: the one
+ * with the most passed checks (`hits`), counted as in kube-openapi.
  */
 export class Findings {
   readonly complaints: Complaint[] = []

@@ -25,7 +25,10 @@ import { fill, prune, pruneNulls, type Fields } from "./shape.ts"
 import { valueErrors } from "./value-errors.ts"
 import { byAge } from "./version-order.ts"
 
-/** The kinds that a CustomResourceDefinition makes: one for each version that is served, the preferred one first; none before its names are accepted. While it goes, its objects are deleted in the version in which they are stored. */
+/**
+ * The kinds of a CustomResourceDefinition: one per served version, the preferred one first, and none until it is
+ * established. A terminating CRD also serves its storage version, so that its objects can be deleted.
+ */
 export const kindsOf = derived((definition: Definition): readonly Kind[] => {
   const versions = isTrue(definition, "Established")
     ? definition.spec.versions
@@ -99,7 +102,7 @@ const pathsOf = ({
   ...(labelSelectorPath ? { selector: labelSelectorPath.slice(1) } : {}),
 })
 
-/** What the server says of an old version: which one to use instead. */
+/** The default warning for a deprecated version, which names a replacement if there is one. */
 function deprecation({ spec }: Definition, { name }: Version): string {
   const [better] = spec.versions
     .filter((each) => each.served && !each.deprecated && byAge(each.name, name) < 0)
@@ -115,7 +118,10 @@ function readerOf(jsonPath: string): Reader<ApiObject> {
   }
 }
 
-/** How objects lie in the store, and how they come out of it in one version. Without a webhook, versions differ in name and in what their schemas know; defaults are those of the version in which an object lies there. */
+/**
+ * Converts objects between the storage version and a served version. Without a webhook, versions differ only in name
+ * and in the fields that their schemas keep. Defaults come from the version in which an object is stored.
+ */
 function viewOf({ spec }: Definition, version: Version): NonNullable<Kind["view"]> {
   const schemas = new Map(spec.versions.map((each) => [`${spec.group}/${each.name}`, schemaOf(each)]))
   const into = (draft: ApiObject, { name }: Version): ApiObject => {
@@ -136,7 +142,7 @@ function viewOf({ spec }: Definition, version: Version): NonNullable<Kind["view"
   }
 }
 
-/** Takes away what the schema does not know; gives the paths of it. The metadata are looked at apart. */
+/** Prunes unknown fields and returns their paths. Metadata is handled separately. */
 function shape(draft: JsonObject, schema: Schema | undefined): readonly string[] {
   const whole: Schema = { ...schema, "x-kubernetes-embedded-resource": true }
   const unknown = prune(draft, whole)
@@ -144,7 +150,7 @@ function shape(draft: JsonObject, schema: Schema | undefined): readonly string[]
   return unknown
 }
 
-/** Without a schema that is compiled in, a body must say itself what it is. */
+/** Checks a body's kind and apiVersion, which custom resources must state explicitly. */
 function unfit(
   wanted: { readonly apiVersion: string; readonly kind: string },
   body: JsonObject,
@@ -186,7 +192,7 @@ type Rules = Pick<
   "defaults" | "prepareForCreate" | "prepareForUpdate" | "validate" | "warnings"
 >
 
-/** Upstream: the strategy of custom resources. */
+/** Defaulting and validation. Upstream: the strategy of custom resources. */
 function rulesOf(version: Version): Rules {
   const schema = schemaOf(version)
   const ofStatus = schema?.properties?.["status"]
@@ -233,7 +239,7 @@ function rulesOf(version: Version): Rules {
   }
 }
 
-/** Of a value that is so far off rules cannot speak. */
+/** Error types that prevent the CEL rules from being evaluated. */
 const blocking: ReadonlySet<string> = new Set([
   "FieldValueNotSupported",
   "FieldValueRequired",
@@ -244,7 +250,7 @@ const blocking: ReadonlySet<string> = new Set([
 const unchecked =
   "some validation rules were not checked because the object was invalid; correct the existing errors to complete validation"
 
-/** Whether two objects say the same but for their metadata. */
+/** Whether two objects are equal apart from their metadata. */
 const isSame = (draft: ApiObject, old: ApiObject): boolean =>
   equalJson({ ...fieldsOf(draft), metadata: null } as JsonObject, { ...fieldsOf(old), metadata: null } as JsonObject)
 
@@ -277,7 +283,7 @@ function oddFinalizer(finalizer: string): readonly string[] {
   return [...isQualifiedName(finalizer).map(say), ...plain]
 }
 
-/** A type without a schema may have any fields, so none are named. */
+/** A kind without a schema may have any fields, so none are listed. */
 function openApiOf(usual: JsonObject, schema: Schema | undefined): JsonObject {
   if (!schema) return { type: "object" }
   return {

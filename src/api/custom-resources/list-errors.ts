@@ -3,7 +3,7 @@ import { duplicate, invalid, type FieldError } from "../field-error.ts"
 import type { Schema } from "./structural-schema.ts"
 import { schemaOfField, schemaOfItems } from "./shape.ts"
 
-/** What stands twice in lists that are sets, or that tell their items apart by keys. Upstream: listtype's ValidateListSetsAndMaps. */
+/** Finds duplicates in lists of type "set" or "map". Upstream: listtype's ValidateListSetsAndMaps. */
 export function listErrors(value: Json, schema: Schema | undefined, at = ""): FieldError[] {
   if (!schema) return []
   if (Array.isArray(value)) {
@@ -19,7 +19,7 @@ export function listErrors(value: Json, schema: Schema | undefined, at = ""): Fi
   )
 }
 
-/** "spec.labels[app]" of what has any names, "spec.size" of what a schema names. */
+/** The path of a child: "spec.labels[app]" for a map key, and "spec.size" for a declared property. */
 export function pathTo({ properties = {} }: Schema, at: string, name: string): string {
   if (!Object.hasOwn(properties, name)) return `${at}[${name}]`
   return at === "" ? name : `${at}.${name}`
@@ -42,7 +42,7 @@ function ownErrors(
   return twice(names).map((i) => duplicate(`${at}[${i}]`, names[i]))
 }
 
-/** Where each value that is there several times stands for the second time. */
+/** The index of the second occurrence of each repeated value. */
 function twice(items: readonly Json[]): readonly number[] {
   const places = new Map<string, number>()
   return items.flatMap((item, i) => {
@@ -53,7 +53,7 @@ function twice(items: readonly Json[]): readonly number[] {
   })
 }
 
-/** The same text for equal values. */
+/** JSON with sorted keys, so that equal values have the same text. */
 const canonical = (value: Json): string =>
   JSON.stringify(value, (_, inner: Json) =>
     isObject(inner) ? Object.fromEntries(Object.entries(inner).toSorted(([a], [b]) => (a < b ? -1 : 1))) : inner,

@@ -4,7 +4,7 @@ import { conditionOf, isTrue, type Condition, type Definition, type Names } from
 
 type News = Omit<Condition, "lastTransitionTime">
 
-/** The definition with that condition; its time changes where it turns. */
+/** Returns the CRD with a condition set. Its transition time changes only if its status does. */
 export function withCondition(definition: Definition, news: News, now: Instant): Definition {
   const { status } = definition
   const conditions = status?.conditions ?? []
@@ -24,8 +24,9 @@ export function withCondition(definition: Definition, news: News, now: Instant):
 const empty: Names = { kind: "", plural: "" }
 
 /**
- * A definition as it should be after the next step on its way to being served, or undefined where there is none. Names that nobody else of its group has are accepted, then it is
- * established. Upstream: three controllers within the API server (naming, establishing, API approval).
+ * The CRD after the next step towards being served, or undefined if there is none. Names that are free in its group are
+ * accepted first, and then it is established. Upstream has three controllers in the API server for this: naming,
+ * establishing and API approval.
  */
 export function nextStep(definition: Definition, all: readonly Definition[], now: Instant): Definition | undefined {
   return named(definition, all, now) ?? established(definition, now) ?? approved(definition, now)
@@ -76,7 +77,7 @@ interface Taken {
   readonly kinds: ReadonlySet<string>
 }
 
-/** The names that definitions of the group have been given, this one among them. */
+/** The accepted names of all CRDs in the group, including this one. */
 function takenIn({ spec }: Definition, all: readonly Definition[]): Taken {
   const names = all.filter((each) => each.spec.group === spec.group).map(({ status }) => status?.acceptedNames ?? empty)
   return {
@@ -87,7 +88,7 @@ function takenIn({ spec }: Definition, all: readonly Definition[]): Taken {
   }
 }
 
-/** The names that a definition gets: those that it wants where they are free, else those that it has; and the last conflict. */
+/** Accepts each requested name that is free, and otherwise keeps the accepted one. Also returns the last conflict. */
 function accept(
   wanted: Names,
   accepted: Names,
@@ -134,7 +135,7 @@ const established = (definition: Definition, now: Instant): Definition | undefin
 
 const approval = "api-approved.kubernetes.io"
 
-/** Groups of Kubernetes itself are given away by its reviewers; the annotation itself has been validated. */
+/** Sets the approval condition of a CRD in a protected Kubernetes group. The annotation has already been validated. */
 function approved(definition: Definition, now: Instant): Definition | undefined {
   if (!/(^|\.)(k8s|kubernetes)\.io$/.test(definition.spec.group)) return undefined
   const text = definition.metadata.annotations?.[approval] ?? ""

@@ -2,18 +2,21 @@ import { isObject, type Json } from "../../base/json.ts"
 import type { Schema } from "./structural-schema.ts"
 import { knownFormat } from "./value-formats.ts"
 
-/** Whole numbers up to about here are read as such, larger ones as fractions are. */
+/** Whole numbers up to about this size are decoded as integers, and larger ones as floats. */
 const wholeMax = 9_223_372_036_854_775_808
 const isWhole = (value: number): boolean => Number.isInteger(value) && Math.abs(value) <= wholeMax
 
-/** The type of a value as JSON Schema has it, and the format in which Go's decoder holds it. */
+/** The JSON Schema type of a value, and the format that Go's decoder gives it. */
 export function typeOf(value: Exclude<Json, null>): { readonly type: string; readonly format: string } {
   if (typeof value === "number")
     return isWhole(value) ? { type: "integer", format: "int64" } : { type: "number", format: "float64" }
   return { type: Array.isArray(value) ? "array" : isObject(value) ? "object" : typeof value, format: "" }
 }
 
-/** Something wrong with a number, in the words of the validator. `value` is what is refused; undefined where it is said of the whole object. */
+/**
+ * A number's validation error, with the validator's message. `value` is the rejected value, or undefined if the error
+ * is reported on the whole object.
+ */
 interface NumberError {
   readonly words: string
   readonly value: number | undefined
@@ -26,7 +29,7 @@ const limits: Readonly<Record<string, (value: number) => boolean>> = {
   float: (value) => Math.abs(value) <= 3.4028234663852886e38,
 }
 
-/** Whether a number, or what limits it, is one that its type and format can hold. */
+/** Checks that a number, or a limit on it, fits the schema's type and format. */
 function rangeError(
   value: number,
   { type, format }: Pick<Schema, "type" | "format">,
@@ -45,9 +48,9 @@ function rangeError(
   ]
 }
 
-/** What is wrong with a number, in the order in which kube-openapi looks. */
+/** Validates a number, in the order of kube-openapi's checks. */
 export function numberErrors(value: number, schema: Schema, at: string): readonly NumberError[] {
-  /** Compares with a limit: whole numbers with whole ones, where the limit is one for the type. */
+  /** Compares the value with a limit. For an integer value, a limit that is valid for the type is truncated first. */
   const against = (
     limit: number | undefined,
     what: string,

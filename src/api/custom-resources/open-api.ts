@@ -5,7 +5,7 @@ import type { Schema } from "../openapi/texts.ts"
 
 const common = ["apiVersion", "kind", "metadata"]
 
-/** The schemas of custom resources and of their lists: what definitions say of them, and what all objects have. */
+/** The OpenAPI schemas of custom resources and their lists: the CRD's schema plus the fields common to all objects. */
 export function schemasOfCustom(
   kinds: readonly Kind[],
   built: Readonly<Record<string, Schema>>,

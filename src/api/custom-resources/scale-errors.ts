@@ -7,7 +7,7 @@ type Scale = NonNullable<NonNullable<Version["subresources"]>["scale"]>
 
 const replicasMax = 2 ** 31 - 1
 
-/** What is wrong with what a definition calls the numbers of replicas. `onlyStatus`: where only the status is written. */
+/** Validates the fields that the scale subresource points to. `onlyStatus` is for status updates. */
 export function scaleErrors(object: Json, scale: Scale | undefined, onlyStatus: boolean): FieldError[] {
   if (!scale) return []
   return [
@@ -26,7 +26,7 @@ function countErrors(object: Json, path: string): FieldError[] {
   return count > replicasMax ? [invalid(path, count, `should be less than or equal to ${replicasMax}`)] : []
 }
 
-/** What a path leads to, or why it does not lead to such a value. */
+/** The value at a path, or an error message if a value has the wrong type. */
 function look(object: Json, path: string, wanted: "int64" | "string"): { readonly value: Json | undefined } | string {
   const other = (value: Json, type: string): string =>
     `${path} accessor error: ${goText(value)} is of the type ${goType(value)}, expected ${type}`

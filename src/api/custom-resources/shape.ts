@@ -2,13 +2,16 @@ import { isObject, type Json } from "../../base/json.ts"
 import { draftOf } from "../draft.ts"
 import { isOne, type Schema } from "./structural-schema.ts"
 
-/** Fields of an object that may be changed. */
+/** The mutable fields of an object. */
 export type Fields = Record<string, Json>
 
-/** What every resource has, also one within another: no schema need name it. */
+/** The fields of every resource, embedded or not. A schema need not declare them. */
 export const metaFields: readonly string[] = ["apiVersion", "kind", "metadata"]
 
-/** What a schema says of a field: nothing where it does not know it, an empty schema where it may be anything but has no fields. */
+/**
+ * The schema of a field: undefined for an unknown field, and an empty schema for one that may be any value without
+ * fields.
+ */
 export function schemaOfField(
   { properties = {}, additionalProperties: others }: Schema,
   name: string,
@@ -20,14 +23,14 @@ export function schemaOfField(
 export const schemaOfItems = (schema: Schema | undefined): Schema | undefined =>
   isOne(schema?.items) ? schema.items : undefined
 
-/** Takes away the fields that a schema does not know; gives their paths, in order. Upstream: structural schemas' PruneWithOptions. */
+/** Removes unknown fields and returns their sorted paths. Upstream: structural schemas' PruneWithOptions. */
 export function prune(value: Json, schema: Schema | undefined): readonly string[] {
   const unknown: string[] = []
   pruneAt(value, schema, "", false, unknown)
   return unknown.toSorted()
 }
 
-/** `isKept`: in a list whose unknown fields stay, so do those of its items. */
+/** `isKept`: the items of a list that preserves unknown fields preserve them too. */
 function pruneAt(value: Json, schema: Schema | undefined, at: string, isKept: boolean, unknown: string[]): void {
   const keepsAll = isKept || schema?.["x-kubernetes-preserve-unknown-fields"] === true
   if (Array.isArray(value))
@@ -40,7 +43,7 @@ function pruneAt(value: Json, schema: Schema | undefined, at: string, isKept: bo
     const path = at === "" ? name : `${at}.${name}`
     if (known) pruneAt(value[name] as Json, known, path, false, unknown)
     else if (!keepsAll) {
-      // Nobody need say that an object has a kind.
+      // The meta fields of the root object are never reported as unknown.
       if (at !== "" || !metaFields.includes(name)) unknown.push(path)
       delete (value as Fields)[name]
     }
@@ -50,7 +53,9 @@ function pruneAt(value: Json, schema: Schema | undefined, at: string, isKept: bo
 const isUnwantedNull = (value: Json | undefined, schema: Schema | undefined): boolean =>
   value === null && schema !== undefined && schema.nullable !== true
 
-/** Takes away nulls that stand for nothing: those of fields that cannot be null and have no default. Upstream: PruneNonNullableNullsWithoutDefaults. */
+/**
+ * Removes nulls from fields that are not nullable and have no default. Upstream: PruneNonNullableNullsWithoutDefaults.
+ */
 export function pruneNulls(value: Json, schema: Schema | undefined): void {
   if (Array.isArray(value)) value.forEach((item: Json) => pruneNulls(item, schemaOfItems(schema)))
   if (!isObject(value)) return
@@ -61,7 +66,7 @@ export function pruneNulls(value: Json, schema: Schema | undefined): void {
   }
 }
 
-/** Fills in the defaults of a schema, from the outside in. Upstream: structural schemas' Default. */
+/** Applies the defaults of a schema, top-down. Upstream: structural schemas' Default. */
 export function fill(value: Json, schema: Schema | undefined): void {
   if (!schema) return
   if (Array.isArray(value)) return fillItems(value as Json[], schemaOfItems(schema))

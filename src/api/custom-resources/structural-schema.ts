@@ -2,7 +2,10 @@ import { equalJson, type Json } from "../../base/json.ts"
 import type { FieldError } from "../field-error.ts"
 import { fieldErrorText, forbidden, invalid, required } from "../field-error.ts"
 
-/** A schema of custom resources: JSON Schema, and what Kubernetes adds to it. https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema */
+/**
+ * The schema of a custom resource: JSON Schema with Kubernetes' extensions.
+ * https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema
+ */
 export interface Schema {
   readonly description?: string
   readonly type?: string
@@ -61,8 +64,8 @@ export const isOne = (schema: Schema | readonly Schema[] | boolean | undefined):
   typeof schema === "object" && !Array.isArray(schema)
 
 /**
- * A schema says of each value what it is, outside of all choices between schemas; what stands inside of those may only narrow that down. Upstream:
- * apiextensions' ValidateStructural.
+ * Checks that a schema is structural: it declares every value's type outside of allOf, anyOf, oneOf and not, which may
+ * only add constraints. Upstream: apiextensions' ValidateStructural.
  */
 export function structuralErrors(schema: Schema, at: string): FieldError[] {
   const errors = [
@@ -110,7 +113,7 @@ function typeErrors(schema: Schema, level: Level, at: string): FieldError[] {
   ]
 }
 
-/** What is a number or a text is nothing else. */
+/** An int-or-string cannot also preserve unknown fields or be an embedded resource. */
 function eitherErrors(schema: Schema, at: string): FieldError[] {
   const others = ["x-kubernetes-preserve-unknown-fields", "x-kubernetes-embedded-resource"] as const
   return others.flatMap((field) =>
@@ -138,7 +141,10 @@ function resourceErrors(
   ]
 }
 
-/** What every resource has is known already, and a schema may add little to it. */
+/**
+ * The types of kind, apiVersion and metadata are fixed, and a root schema may restrict only the name and generateName
+ * in metadata.
+ */
 function metaErrors({ properties = {} }: Schema, level: Level, at: string): FieldError[] {
   const wrong = Object.entries({ kind: "string", apiVersion: "string", metadata: "object" }).flatMap(([name, type]) => {
     const own = properties[name]
@@ -170,7 +176,7 @@ const choicesOf = ({ allOf = [], anyOf = [], oneOf = [], not }: Schema, at: stri
 
 const either: Json = [{ type: "integer" }, { type: "string" }]
 
-/** Inside a choice, but for the one that stands for a number or a text. */
+/** Validates the members of allOf, anyOf, oneOf and not. The anyOf that expresses int-or-string is exempt. */
 function choiceErrors(schema: Schema, level: Level, at: string): FieldError[] {
   const isEither = ({ anyOf }: Schema): boolean => anyOf !== undefined && equalJson(anyOf as unknown as Json, either)
   const { anyOf: _, ...others } = schema
@@ -220,7 +226,10 @@ function narrowingErrors(schema: Schema, level: Level, at: string): FieldError[]
   ]
 }
 
-/** What a choice speaks of is there outside of it. Upstream: validateNestedValueValidationCompleteness. */
+/**
+ * Every field that an alternative mentions must also be declared outside of it. Upstream:
+ * validateNestedValueValidationCompleteness.
+ */
 function missingErrors(choice: Schema, schema: Schema | undefined, at: string, path: string): FieldError[] {
   if (!schema) return [required(at, `because it is defined in ${path}`)]
   return [

@@ -8,12 +8,15 @@ import { numberErrors, typeOf } from "./number-errors.ts"
 import { schemaOfField, schemaOfItems } from "./shape.ts"
 import { hasFormat, knownFormat } from "./value-formats.ts"
 
-/** A value as it was before, where it is known which one that is: what was wrong already may stay (KEP-4008). */
+/** The corresponding old value, if it can be identified. Errors in unchanged values are ratcheted (KEP-4008). */
 export interface Before {
   readonly value: Json
 }
 
-/** Why a value does not fit its schema. `prefix` is where it stands, which the words of a complaint leave out. Upstream: ValidateCustomResource and kube-openapi's validate. */
+/**
+ * Validates a value against its schema. `prefix` is the value's path, which appears in each error's field but not in
+ * its message. Upstream: ValidateCustomResource and kube-openapi's validate.
+ */
 export function valueErrors(value: Json, schema: Schema, before?: Before, prefix = ""): FieldError[] {
   return new Validator(prefix).look(value, schema, "", before).complaints.map(({ error }) => error)
 }
@@ -31,7 +34,7 @@ class Validator {
     this.#prefix = prefix
   }
 
-  /** The value and all in it; what is as it was is not complained of. */
+  /** Validates a value recursively. An unchanged value reports no errors. */
   look(value: Json, schema: Schema, at: string, before: Before | undefined): Findings {
     const found = this.#value(value, schema, at, before)
     if (found.isFine || !isSame(value, before)) return found
@@ -92,7 +95,7 @@ class Validator {
     const fits = types.includes(is.type) || (is.type === "integer" && types.includes("number"))
     const isPlain = typeof value === "string" || Array.isArray(value)
     if (!isPlain && format !== "" && !fits && is.format !== format) return wrong(format, is.format)
-    // Who names a format is believed that the value is a text.
+    // With a format, a string or list is accepted for any non-numeric type.
     const isTrusted = isPlain && format !== "" && !types.includes("number") && !types.includes("integer")
     if (!fits && !isTrusted) return wrong(types.join(","), is.type)
     found.hits++
@@ -111,7 +114,7 @@ class Validator {
     before: Before | undefined,
   ): void {
     const look = (schema: Schema): Findings => this.#value(value, schema, at, before)
-    // The whole is not to blame for being no choice of another: such complaints have no field.
+    // Errors from anyOf, oneOf, allOf and not have no field path of their own.
     const say = (why: string): void =>
       found.complain({
         words: `${JSON.stringify(at)} ${why}`,
@@ -138,7 +141,7 @@ class Validator {
     found.hits += 2
   }
 
-  /** The first of these that is wrong. */
+  /** Validates a string. Of the length and pattern checks, only the first failure is reported. */
   #text(found: Findings, text: string, schema: Schema, at: string): void {
     const { maxLength, minLength, pattern, type, format } = schema
     found.hits++
@@ -219,7 +222,7 @@ const nearest = (all: readonly Findings[]): Findings =>
 const fieldBefore = (name: string, before: Before | undefined): Before | undefined =>
   isObject(before?.value) && Object.hasOwn(before.value, name) ? { value: before.value[name] as Json } : undefined
 
-/** The same item before: only lists whose items have keys tell which that is. */
+/** The corresponding old item, which can be identified only in lists of type "map". */
 function itemBefore(
   item: Json,
   { "x-kubernetes-list-type": listType, "x-kubernetes-list-map-keys": keys = [] }: Schema,
@@ -232,7 +235,7 @@ function itemBefore(
   return found === undefined ? undefined : { value: found }
 }
 
-/** The pattern of a schema, where a text does not match it, with why it is none. */
+/** Returns the pattern if the text does not match it, with the syntax error if the pattern is invalid. */
 function mismatch(text: string, schema: Schema & { readonly pattern: string }): string | undefined {
   try {
     return expressionOf(schema).test(text) ? undefined : schema.pattern
@@ -242,5 +245,5 @@ function mismatch(text: string, schema: Schema & { readonly pattern: string }): 
   }
 }
 
-/** Read once for each schema. */
+/** Compiled once per schema. */
 const expressionOf = derived((schema: Schema & { readonly pattern: string }) => RE2JS.compile(schema.pattern))

@@ -13,7 +13,10 @@ const digitsOf = (text: string): readonly number[] => Array.from(text.replaceAll
 
 const isDate: Format = (text) => /^\d{4}-\d\d-\d\d$/.test(text) && parseInstant(`${text}T00:00:00Z`) !== undefined
 
-/** Labels and a last part of letters alone; or one label, which may have a dash after its first sign only. */
+/**
+ * Either labels followed by a top-level domain of letters only, or a single label, which may have a dash only after its
+ * first character.
+ */
 const isHostName: Format = (text) => {
   const labels = text.split(".")
   const last = labels.pop() ?? ""
@@ -38,7 +41,7 @@ const isIsbn13: Format = (text) =>
   /^\d{13}$/.test(text.replaceAll(/[\s-]/g, "")) &&
   digitsOf(text).reduce((sum, digit, i) => sum + digit * (i % 2 === 0 ? 1 : 3), 0) % 10 === 0
 
-/** Luhn's sum. */
+/** Uses the Luhn checksum. */
 const isCreditCard: Format = (text) => {
   const digits = digitsOf(text).toReversed()
   const doubled = digits.map((digit, i) => (i % 2 === 0 ? digit : digit > 4 ? digit * 2 - 9 : digit * 2))
@@ -56,7 +59,10 @@ const isDateTime: Format = (text) => {
   return isDate(date) && hour <= "23" && minute <= "59" && second <= "59"
 }
 
-/** The formats of texts that are looked at; others are passed over, and warned of. Upstream: apiextensions' supportedVersionedFormats, with kube-openapi's strfmt. */
+/**
+ * The string formats that are validated. Others are ignored with a warning. Upstream: apiextensions'
+ * supportedVersionedFormats, with kube-openapi's strfmt.
+ */
 const formats: Readonly<Record<string, Format>> = {
   bsonobjectid: like(/^[\da-f]{24}$/i),
   byte: like(/^(?:[A-Za-z\d+/]{4})*(?:[A-Za-z\d+/]{2}==|[A-Za-z\d+/]{3}=)?$/),
@@ -95,7 +101,7 @@ const ofNumbers: Readonly<Record<string, readonly string[]>> = {
   number: ["float", "double"],
 }
 
-/** The format of a schema, where its type has it; "" where there is none or nobody knows it. */
+/** The format of a schema if it is supported for the schema's type, and otherwise "". */
 export function knownFormat({ type = "", format = "" }: Pick<Schema, "type" | "format">): string {
   const isKnown =
     type === "" || type === "string"
@@ -104,7 +110,7 @@ export function knownFormat({ type = "", format = "" }: Pick<Schema, "type" | "f
   return isKnown ? format : ""
 }
 
-/** Whether a text has the format; one that is none of texts holds for all. */
+/** Whether a string has the format. An unknown format accepts every string. */
 export const hasFormat = (text: string, format: string): boolean => formats[plainName(format)]?.(text) ?? true
 
 const plainName = (format: string): string => format.replaceAll("-", "")

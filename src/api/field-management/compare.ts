@@ -35,7 +35,7 @@ export function compare(
   if (before === undefined) return withSelf(children, changedLeaf)
   if (after === undefined) return withSelf(children, removedLeaf)
   if (!map && !list) return equalJson(before, after) ? same : changedLeaf
-  // A map or list and a value of another form: null stands for an empty one, unless nothing else differs.
+  // A map or list compared with another kind of value: null counts as an empty one, unless nothing else differs.
   if (isObject(before) === isObject(after) && Array.isArray(before) === Array.isArray(after)) return children
   return children !== same && (before === null || after === null) ? children : withSelf(children, changedLeaf)
 }

@@ -13,7 +13,7 @@ export interface Entry {
   readonly subresource?: string
 }
 
-/** Who writes, how, and through which subresource. */
+/** The manager, operation and subresource of a write. */
 export type Writer = Pick<Entry, "manager" | "operation" | "apiVersion" | "subresource">
 
 /** An applier has one entry for all versions; an updater has one for each. */

@@ -73,7 +73,7 @@ export class SetBuilder {
   }
 }
 
-/** The trie is only a cache: it starts anew at this size, and results are equal whatever it holds. */
+/** The trie is only a cache. It is cleared at this size, and results do not depend on its contents. */
 const trieSizeMax = 20_000
 const trie = { root: new SetBuilder(), size: 0 }
 
@@ -165,7 +165,9 @@ export function pathsOf(set: FieldSet | undefined, prefix = ""): string[] {
   ]
 }
 
-/** Reads a FieldsV1 value that a client sent; undefined where it is malformed. Unknown kinds of element are skipped. */
+/**
+ * Parses a FieldsV1 value from a client, or returns undefined if it is malformed. Unknown kinds of element are skipped.
+ */
 export function readFieldSet(value: unknown): FieldSet | undefined {
   if (!isObject(value)) return undefined
   if (interned.has(value)) return value as FieldSet

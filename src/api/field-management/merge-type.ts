@@ -31,7 +31,7 @@ export interface FieldType {
   /** The field's key in a `FieldSet`. */
   readonly element: string
   readonly type: MergeType
-  /** What the field counts as where it identifies a list item and is not set. */
+  /** The default value of the field when it is a list key and is not set. */
   readonly default?: Json | undefined
 }
 

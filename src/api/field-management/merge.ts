@@ -11,7 +11,7 @@ import {
   type MergeType,
 } from "./merge-type.ts"
 
-/** The live value with an applied configuration laid over it. Nothing is removed here. */
+/** Merges an applied configuration into the live value. Nothing is removed here. */
 export function merge(live: Json | undefined, applied: Json, type: MergeType): Json {
   const form = applied ?? live
   const map = granularMap(type, form)

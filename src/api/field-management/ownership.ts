@@ -39,7 +39,7 @@ export interface Transfer<T> {
   readonly conflicts: readonly Conflict<T>[]
 }
 
-/** What a change from `live` to `next` takes away from the owners. */
+/** The fields that owners lose in a change from `live` to `next`. */
 export function transfer<T extends Owner>(scope: Scope, live: Json, next: Json, before: readonly T[]): Transfer<T> {
   const own = compareIn(scope, scope.apiVersion, live, next)
   const owners: T[] = []
@@ -108,7 +108,7 @@ function prune(scope: Scope, merged: Json, previous: Owner, owners: readonly Own
     const restored = withoutFields(wholeThere, typeThere, difference(missing, withParents(owned, typeThere)))
     pruned = scope.convert(restored, version, previous.apiVersion)
   }
-  // Fields that nobody ever owned, such as defaults, stay as long as their parent does.
+  // Fields that never had an owner, such as defaults, stay as long as their parent does.
   const result = withoutFields(whole, type, intersection(missingFrom(whole, pruned, type), dropped))
   return scope.convert(result, previous.apiVersion, scope.apiVersion)
 }

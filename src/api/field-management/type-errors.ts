@@ -3,7 +3,7 @@ import { elementText } from "../../base/managed-fields.ts"
 import { goText } from "../go-values.ts"
 import { elementOf, type ListType, type MapType, type MergeType } from "./merge-type.ts"
 
-/** Why an applied configuration does not fit its type, in the API server's words; undefined where it fits. */
+/** The API server's error for an applied configuration that does not match its type, or undefined. */
 export function whyMistyped(value: Json, type: MergeType): string | undefined {
   const errors = errorsOf(value, type, "")
   return errors.length > 1 ? ["errors:", ...errors].join("\n  ") : errors[0]

@@ -2,7 +2,10 @@ import type { Json } from "../../base/json.ts"
 import { byText } from "../go-json.ts"
 import { JsonPathError } from "./nodes.ts"
 
-/** Whether two values stand in that relation. Upstream: the comparisons of Go's templates, which know basic types alone and mix none. */
+/**
+ * Evaluates a comparison. Upstream uses the comparisons of Go's templates, which support only basic types and never mix
+ * them.
+ */
 export function holds(left: Json, operator: string, right: Json): boolean {
   switch (operator) {
     case "==":

@@ -9,43 +9,43 @@ import { JsonPathError, type Step, type Steps, type Template } from "./nodes.ts"
 import { parseTemplate } from "./parse.ts"
 
 export interface JsonPathOptions {
-  /** Whether a field that is not there is nothing rather than an error. */
+  /** Whether a missing field yields no results instead of an error. */
   readonly allowMissingKeys: boolean
-  /** Prints all that was found as JSON: `-o jsonpath-as-json`. */
+  /** Prints the results as JSON: `-o jsonpath-as-json`. */
   readonly asJson?: boolean
 }
 
-/** A template that was read, to be used on objects. */
+/** A parsed JSONPath template. */
 export class JsonPath {
   readonly #template: Template
   readonly #options: JsonPathOptions
 
-  /** Throws a JsonPathError where the template is wrong. */
+  /** Throws a JsonPathError if the template is invalid. */
   constructor(text: string, options: JsonPathOptions) {
     this.#template = parseTemplate(text)
     this.#options = options
   }
 
-  /** The text that the template makes of an object. */
+  /** Renders the template for an object. */
   text(object: Json): string {
     return this.find(object)
       .map((values) => (this.#options.asJson ? `${goJsonIndented(values)}\n` : values.map(valueText).join(" ")))
       .join("")
   }
 
-  /** What each part of the template finds, as often as loops come by it. */
+  /** The results of each part of the template, repeated for every loop iteration. */
   find(object: Json): readonly (readonly Json[])[] {
     return new Evaluation(this.#template, this.#options.allowMissingKeys).block(0, object, 0).found
   }
 }
 
-/** A value that was found, as text. */
+/** Formats a result as text. */
 export const valueText = (value: Json): string =>
   typeof value === "object" && value !== null ? goJson(value) : goText(value, "null")
 
 interface Block {
   readonly found: readonly (readonly Json[])[]
-  /** Where the `{end}` stands that it ended with. */
+  /** The index of the `{end}` that closed the block. */
   readonly end: number | undefined
 }
 
@@ -58,7 +58,7 @@ class Evaluation {
     this.#allowMissingKeys = allowMissingKeys
   }
 
-  /** From a part on up to the end of the loop that it is in; `depth` counts the loops. */
+  /** Evaluates the parts from index `from` to the end of the enclosing loop. `depth` is the loop nesting. */
   block(from: number, value: Json, depth: number): Block {
     const found: (readonly Json[])[] = []
     for (let i = from; i < this.#template.length; i++) {
@@ -69,7 +69,7 @@ class Evaluation {
         found.push(values)
         continue
       }
-      // A loop over nothing is walked once without being heard, to find its end.
+      // An empty loop runs once, with its output discarded, to find its end.
       const rounds = (values.length > 0 ? values : [null]).map((each) => this.block(i + 1, each, depth + 1))
       if (values.length > 0) found.push(...rounds.flatMap((round) => round.found))
       i = rounds.at(-1)?.end ?? i
@@ -136,7 +136,7 @@ class Evaluation {
     return holds(lefts[0] as Json, operator, rights[0] as Json)
   }
 
-  /** What can't be had is not there. */
+  /** Whether a path has any results. An evaluation error counts as none. */
   #finds(item: Json, steps: Steps, depth: number): boolean {
     try {
       return this.#walk([item], steps, depth).length > 0
@@ -149,7 +149,7 @@ class Evaluation {
 
 const has = (steps: Steps, word: string): boolean => steps.some((step) => step.type === "word" && step.word === word)
 
-/** The values in a map by its keys, or in a list; texts are lists of bytes. */
+/** The values of a map in key order, or the items of a list. A string counts as a list of bytes. */
 function membersOf(value: Json): readonly Json[] {
   if (Array.isArray(value)) return value
   if (isObject(value))
@@ -159,7 +159,7 @@ function membersOf(value: Json): readonly Json[] {
   return typeof value === "string" ? [...utf8ToBytes(value)] : []
 }
 
-/** A few `..` one after the other find the same values again and again. */
+/** Limits the results, because repeated `..` steps find the same values many times. */
 const valuesMax = 1_000_000
 
 function withAllBelow(values: readonly Json[]): readonly Json[] {
@@ -186,7 +186,7 @@ function sliced(
     const first = from < 0 ? from + items.length : from
     let end = to ?? items.length
     if (end < 0 || (end === 0 && single)) end += items.length
-    // What asks for no items may stand anywhere, and ends the search.
+    // An empty slice skips the bounds checks and ends the search.
     if (end === first) return found
     if (first >= items.length || first < 0) throw outOfBounds(first, items)
     if (end > items.length || end < 0) throw outOfBounds(end - 1, items)
@@ -200,6 +200,6 @@ function sliced(
 const outOfBounds = (index: number, items: readonly Json[]): JsonPathError =>
   new JsonPathError(`array index out of bounds: index ${index}, length ${items.length}`)
 
-/** What kubectl says where a template could not be used on an object. */
+/** kubectl's error message for a template that failed on an object. */
 export const whyNotExecuted = (template: string, why: string, object: Json): string =>
   `error executing jsonpath ${goQuote(template)}: Error executing template: ${why}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\tobject given to jsonpath engine was:\n\t\t${goSyntax(object)}\n\n\n`

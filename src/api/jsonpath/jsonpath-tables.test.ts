@@ -9,7 +9,7 @@ import { parseTemplate } from "./parse.ts"
 const failingFile = new URL("jsonpath-failing.txt", import.meta.url)
 const failing = new Set(readFileSync(failingFile, "utf8").split("\n").filter(Boolean))
 
-/** These rows say nothing of whether missing keys are allowed; their tests do. */
+/** These rows do not record whether missing keys are allowed, so that is derived from their titles. */
 const strict = /error on missing items|invalid filter|unterminated|redundant end/
 
 interface Value {
@@ -21,7 +21,7 @@ interface Value {
   readonly expectError?: boolean
 }
 
-/** What a case makes, or "! " and why it makes nothing. */
+/** The output of a case, or "! " and its error. */
 function madeOf({ test: name = "", case: title = "", value }: Case): string {
   const { template = "", text = "", input = null } = value as unknown as Value
   try {
@@ -41,7 +41,7 @@ function isRight(item: Case): boolean {
 }
 
 describeTable("jsonpath", (cases) => {
-  test("templates make what Kubernetes' own make of them, but for those on the list of failing ones, which only shrinks", () => {
+  test("templates match upstream's output, except for a list of known failures that may only shrink", () => {
     const wrong = cases.filter((item) => !isRight(item))
     if (process.env["ORRERY_FORGET"]) writeFileSync(failingFile, wrong.map(({ id }) => `${id}\n`).join(""))
     if (process.env["ORRERY_SHOW"])

@@ -1,4 +1,4 @@
-/** What stands in braces: steps that each turn values into others. */
+/** An expression in braces: a sequence of steps, each mapping values to new values. */
 export type Steps = readonly Step[]
 
 export type Step =
@@ -11,16 +11,16 @@ export type Step =
       readonly type: "slice"
       readonly from: number | undefined
       readonly to: number | undefined
-      /** of one item: `[3]` */ readonly single: boolean
+      /** Whether it is a single index, as in `[3]`. */ readonly single: boolean
       readonly step: number | undefined
     }
   | { readonly type: "filter"; readonly left: Steps; readonly operator: string; readonly right: Steps }
   | { readonly type: "union"; readonly members: readonly Steps[] }
-  /** "range", "end", or a word that nobody knows. */
+  /** "range", "end", or an unknown identifier. */
   | { readonly type: "word"; readonly word: string }
 
-/** A template: texts, and what stands in braces, in order. */
+/** A template: literal text and expressions in braces, in order. */
 export type Template = readonly Steps[]
 
-/** What is wrong with a template, or what went wrong with an object. */
+/** An error in parsing a template or in evaluating it. */
 export class JsonPathError extends Error {}

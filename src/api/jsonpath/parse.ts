@@ -1,7 +1,10 @@
 import { unquote } from "./unquote.ts"
 import { JsonPathError, type Step, type Steps, type Template } from "./nodes.ts"
 
-/** Reads a template of kubectl's JSONPath. Upstream: client-go's util/jsonpath. https://kubernetes.io/docs/reference/kubectl/jsonpath/ */
+/**
+ * Parses a kubectl JSONPath template. Upstream: client-go's util/jsonpath.
+ * https://kubernetes.io/docs/reference/kubectl/jsonpath/
+ */
 export function parseTemplate(text: string): Template {
   const blocks: Step[][] = []
   for (let at = 0; at < text.length;) {
@@ -16,13 +19,13 @@ export function parseTemplate(text: string): Template {
   return blocks
 }
 
-/** What would stand in braces. */
+/** Parses an expression that is given without its braces. */
 const stepsOf = (text: string): Steps => parseTemplate(`{${text}}`)[0] ?? []
 
 const isSpace = (character: string): boolean => character === " " || character === "\t"
 const isLineEnd = (character: string): boolean => character === "\n" || character === "\r"
 const isWord = (character: string): boolean => /^[\p{L}\p{Nd}_]$/u.test(character)
-/** What a name ends before; the end of the text is "". */
+/** Whether a character terminates a name. "" stands for the end of the text. */
 const endsName = (character: string): boolean =>
   character === "" || isSpace(character) || isLineEnd(character) || ".,[]$@{}".includes(character)
 
@@ -30,7 +33,7 @@ const keyPattern = /^'([^']*)'$/
 const slicePattern = /^(-?\d*)(:-?\d*)?(:-?\d*)?$/
 const filterPattern = /^([^!<>=]+)([!<>=]+)(.+?)$/
 
-/** Reads from one brace to the other. */
+/** Parses one expression, up to its closing brace. */
 class Reader {
   position: number
   readonly #text: string
@@ -168,7 +171,7 @@ function sliceOf(inner: string): Step {
   if (!found) throw new JsonPathError(`invalid array index ${inner}`)
   const [, first = "", second, third] = found
   const from = indexOf(first)
-  // A colon without a number leaves that end open; without a colon it is one item.
+  // A colon without a number leaves that end open. Without a colon it is a single index.
   return {
     type: "slice",
     from,

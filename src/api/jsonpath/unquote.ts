@@ -12,7 +12,7 @@ const escapes: Readonly<Record<string, string>> = {
 }
 const pattern = /\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|U([\da-fA-F]{8})|([0-7]{3})|(.))/gsu
 
-/** The text of a string in double or single quotes with Go's escapes; undefined where one is wrong. */
+/** Unquotes a double- or single-quoted string with Go's escapes. Returns undefined if an escape is invalid. */
 export function unquote(quoted: string): string | undefined {
   const inner = quoted.slice(1, -1)
   let wrong = quoted.length < 2 || /(?:^|[^\\])(?:\\\\)*\\$/.test(inner)

@@ -9,7 +9,7 @@ import type { ApiObject } from "../meta.ts"
 import { decodeObject } from "../schema/decode.ts"
 import { builtinRegistry } from "./index.ts"
 
-/** The cells of the object, all of them or those that show without `-o wide`. */
+/** An object's cells: all of them, or those shown without `-o wide`. */
 const cellsOf = (kind: Kind, object: ApiObject, now: Instant, count: number): Json[] => {
   const all = count === kind.columns.length
   return kind.columns
@@ -23,12 +23,15 @@ interface Row {
 }
 const isObject = (value: unknown): value is ApiObject & { readonly items?: readonly ApiObject[] } =>
   typeof value === "object" && value !== null && "kind" in value && "apiVersion" in value
-// The clock of the recording is some seconds off; rows whose ages are in years have none.
+// The recording's clock is a few seconds off, so seconds are ignored. Ages in years have no seconds.
 const near = (cells: readonly Json[]): Json[] =>
   cells.map((cell) => (typeof cell === "string" ? cell.replace(/(\d+m)\d+s/, "$1").replace(/\b\d+s\b/, "Ns") : cell))
 const recorded = "2026-11-20T19:36:37Z"
 
-/** Rows of kinds that are not served, of the printer of names, and of objects in another form than the API's. */
+/**
+ * Upstream tests that are skipped: kinds that are not served, the name printer, and objects that are not in their API
+ * form.
+ */
 const skipped = [
   "TestFormatResourceName",
   "TestPrintFlowSchema",
@@ -64,12 +67,12 @@ describeTable("printers-table", (cases) => {
       expect(cells).toEqual(rows.map((each) => near(each.cells)))
     })
   }
-  test("leaves out what it cannot ask", () => {
+  test("skips only the known unsupported tests", () => {
     expect([...left].sort()).toEqual(skipped)
   })
 })
 
-test("every kind has a first column to name it by, and prints an object that says nothing", () => {
+test("every kind has a name column and can print an empty object", () => {
   for (const kind of builtinRegistry.kinds) {
     expect(kind.columns.length > 0 || kind.verbs.length === 1).toBe(true)
     const decoded = decodeObject(kind.schema, { apiVersion: kind.apiVersion, kind: kind.kind, metadata: { name: "x" } })
@@ -81,7 +84,7 @@ test("every kind has a first column to name it by, and prints an object that say
   }
 })
 
-test("columns have a real server's names, types, formats and priorities, in its order", () => {
+test("columns match a real server's names, types, formats, priorities and order", () => {
   const own = builtinRegistry.kinds
     .filter(({ verbs }) => verbs.includes("list"))
     .map(({ apiVersion, kind, columns }) =>

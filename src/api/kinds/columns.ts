@@ -17,22 +17,21 @@ export const ageColumn: ColumnOptions<ApiObject> = {
   of: ({ metadata }, now) => ageOf(metadata.creationTimestamp, now),
 }
 
-/** What kinds without columns of their own show. */
+/** The default columns, for kinds that define none. */
 export const plainColumns: readonly ColumnOptions<ApiObject>[] = [
   nameColumn,
   { name: "Created At", type: "date", of: ({ metadata }) => metadata.creationTimestamp ?? "" },
 ]
 
-/** A column that shows with `-o wide` only. */
+/** A column that is shown only with `-o wide`. */
 export const wide = <T>(name: string, of: ColumnOptions<T>["of"]): ColumnOptions<T> => ({ name, of, priority: 1 })
 
-/** A column of whole numbers. */
 export const integer = <T>(name: string, of: ColumnOptions<T>["of"]): ColumnOptions<T> => ({
   name,
   type: "integer",
   of,
 })
 
-/** How a flag that may be left open is printed. */
+/** Formats an optional boolean. */
 export const flagText = (flag: boolean | undefined): string =>
   flag === undefined ? "<unset>" : flag ? "True" : "False"

@@ -26,7 +26,7 @@ interface Columns {
   expectedPodSpec: Record<string, unknown>
   podLevelResourcesEnabled: boolean
 }
-/** `object` with the kind's defaults, read as loosely as tests look at it. */
+/** `object` with the kind's defaults applied, loosely typed for assertions. */
 const defaulted = (kind: Kind, object: object): Record<string, Record<string, unknown>> => {
   const draft = draftOf({
     apiVersion: kind.apiVersion,
@@ -83,7 +83,7 @@ describeTable("defaults", (cases) => {
   for (const { id, test: name = "", value } of cases) {
     const row = value as unknown as Columns
     const check = checks[name]
-    // Resources of whole Pods are on in 1.36; rows that switch them off have nothing to say here.
+    // Pod-level resources are enabled in 1.36, so rows that disable them do not apply.
     if (!check || row.podLevelResourcesEnabled === false) continue
     // The recorded input of this row lacks the limit that its result has.
     if (id === "apis_core_v1/TestPodResourcesDefaults/19") continue

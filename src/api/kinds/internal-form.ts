@@ -5,7 +5,7 @@ import { internalTypes } from "./internal-types.ts"
 interface Field {
   readonly name: string
   readonly source: string
-  /** What stands for nothing; undefined: the field is left out. */
+  /** The zero value that is printed for an absent field. Undefined omits the field. */
   readonly nothing: Json | undefined
   readonly type: string | undefined
   readonly isStruct: boolean
@@ -14,8 +14,8 @@ interface Field {
 const nothings: Readonly<Record<string, Json>> = { "": "", "?": null, "#": 0, "!": false, ":": null }
 
 /**
- * A value as the server prints it in "Invalid value: …" where it holds it in an internal type: with every field, in capital letters. `type` is one
- * of those in {@link internalTypes}; for lists and maps, that of their items.
+ * Converts a value to the server's internal Go type, as printed in "Invalid value: …": with every field, capitalized.
+ * `type` is one of {@link internalTypes}. For lists and maps it is the type of their items.
  */
 export function internalForm(type: string, value: unknown): Json {
   if (Array.isArray(value)) return value.map((item) => internalForm(type, item))
@@ -59,7 +59,10 @@ function fieldOf(word: string): Field {
 
 const ofPodsSecurity = ["hostNetwork", "hostPID", "hostIPC", "shareProcessNamespace", "hostUsers"]
 
-/** By names in small letters, without the level of metadata, and what a Pod shares with its node among its security. */
+/**
+ * The fields by lowercase name, with metadata flattened and a Pod's host namespace settings moved into its security
+ * context.
+ */
 function sourceOf(type: string, { metadata, ...value }: JsonObject): JsonObject {
   const all: Record<string, Json> = { ...value, ...(isObject(metadata) ? metadata : {}) }
   if (type === "PodSpec")
@@ -70,13 +73,13 @@ function sourceOf(type: string, { metadata, ...value }: JsonObject): JsonObject 
   return Object.fromEntries(Object.entries(all).map(([name, item]) => [name.toLowerCase(), item]))
 }
 
-/** Refuses any change of a field that is of an internal type. */
+/** Rejects any change to a field, and prints the value in its internal form. */
 export const immutableForm = (type: string, field: string, value: unknown, old: unknown): FieldError[] =>
   equalJson(value as Json | undefined, old as Json | undefined)
     ? []
     : [invalid(field, internalForm(type, value), "field is immutable")]
 
-/** Maps are printed in the order of their keys. */
+/** Sorts keys recursively, as Go prints maps. */
 export function sorted(value: Json): Json {
   if (Array.isArray(value)) return value.map(sorted)
   return isObject(value)

@@ -1,7 +1,8 @@
 /**
- * The fields of the server's internal types, in their order, as refusals print them. After a name: `=` what the API calls it, `?` null where there
- * is nothing, `#` 0, `!` false, `:` a struct; then its type, if that is listed here. Small names are left out where there is nothing.
- * Upstream: pkg/apis' types.go of each group.
+ * The fields of the server's internal types, in the order in which errors print them. A name may be followed by `=` and
+ * its API name, then by its zero value (`?` null, `#` 0, `!` false, `:` a struct), then by its type if that is listed
+ * here. Lowercase names are omitted when empty.
+ * Upstream: each group's types.go in pkg/apis.
  */
 export const internalTypes = `
   PodTemplateSpec: name generateName namespace labels annotations ownerReferences finalizers Spec:PodSpec

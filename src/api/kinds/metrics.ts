@@ -4,12 +4,12 @@ import type { ApiObject } from "../meta.ts"
 import type { ResourceList } from "../rules/resources.ts"
 import { nameColumn } from "./columns.ts"
 
-// What metrics.k8s.io shows: nobody writes these objects, and they are kept nowhere.
+// The kinds of metrics.k8s.io. They are read-only and never stored.
 
-/** What somebody used at a time, on average over the window before it. */
+/** Resource usage at a timestamp, averaged over the preceding window. */
 interface Measured extends ApiObject {
   readonly timestamp: string
-  /** As Go writes a duration: "15s". */
+  /** In Go's duration format: "15s". */
   readonly window: string
 }
 
@@ -21,7 +21,7 @@ export interface NodeMetrics extends Measured {
   readonly usage: ResourceList
 }
 
-/** How much of a resource that is, of all containers together. */
+/** The usage of one resource, summed over all containers. */
 export const usedOf = (metrics: PodMetrics | NodeMetrics, resource: string): Quantity =>
   ("usage" in metrics ? [metrics] : metrics.containers).reduce(
     (sum, { usage }) => addQuantity(sum, parseQuantity(usage[resource] ?? 0) ?? quantityOf(0)),

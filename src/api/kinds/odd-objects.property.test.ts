@@ -41,7 +41,7 @@ const samples: Readonly<Record<Scalar, readonly Json[]>> = {
 }
 const depthMax = 9
 
-/** An object whose structure is right, and whose author thought of nothing else. */
+/** Generates objects that match their schema but are otherwise arbitrary. */
 class Author {
   readonly #draw: GeneratorValue
 
@@ -82,7 +82,7 @@ class Author {
 }
 
 test.each(builtinRegistry.kinds.filter(({ schema }) => schema !== "").map((kind) => [kind.kind, kind] as const))(
-  "whatever is said of a %s, its rules have an answer",
+  "defaulting and validation of an arbitrary %s never throw",
   (_, kind) => {
     fc.assert(
       fc.property(fc.gen(), (draw) => {
@@ -100,7 +100,7 @@ test.each(builtinRegistry.kinds.filter(({ schema }) => schema !== "").map((kind)
           kind.warnings(draft, old)
         }
       }),
-      // An object is read as it was written: to look for a smaller one takes minutes.
+      // Report a failing object as generated, because shrinking takes minutes.
       { numRuns: caseCount(60), endOnFailure: true },
     )
   },

@@ -1,6 +1,6 @@
 import { isLabel1035, type Format } from "../names.ts"
 
-/** A format that gives all its reasons as one. */
+/** Wraps a format so that it joins all of its reasons into one. */
 export const inOne =
   (format: Format): Format =>
   (value) => {
@@ -8,11 +8,11 @@ export const inOne =
     return reasons.length ? [reasons.join(",")] : []
   }
 
-/** Names of kinds are labels, but for capital letters. */
+/** A kind name is a DNS label that may have capital letters. */
 export const isKindName: Format = (name) =>
   inOne(isLabel1035)(name.toLowerCase()).map((why) => `may have mixed case, but should otherwise match: ${why}`)
 
-/** What is said when an expression does not hold: nothing, or one line. */
+/** The message of a failed expression: empty, or a single line. */
 export const isMessage: Format = (text) => {
   if (text && !text.trim()) return ["must be non-empty if specified"]
   return /[\n\r]/.test(text.trim()) ? ["must not contain line breaks"] : []

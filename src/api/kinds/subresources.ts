@@ -6,13 +6,13 @@ import { defineKind } from "../kind.ts"
 import type { Served } from "../meta.ts"
 import { ageColumn, nameColumn } from "./columns.ts"
 
-// Kinds that are no resources: what is written to, and read from, subresources of others.
+// Kinds that are not resources, but are read and written through subresources of other kinds.
 
 export type Scale = Served<IScale>
 export type Eviction = Served<IEviction>
 export type TokenRequest = Served<ITokenRequest>
 
-/** How many replicas a workload is to have and has: the same words for every kind. */
+/** A workload's desired and current replicas, in the same form for every kind. */
 export const scale = defineKind<Scale>({
   kind: "Scale",
   group: "autoscaling",
@@ -37,14 +37,14 @@ export const scale = defineKind<Scale>({
   validate: ({ spec }) => notNegative("spec.replicas", spec?.replicas),
 })
 
-/** The wish that a Pod leaves, if what protects it lets it go. */
+/** A request to delete a Pod if its disruption budget allows it. */
 export const eviction = defineKind<Eviction>({ kind: "Eviction", group: "policy", version: "v1", plural: "evictions" })
 
 const tokenSecondsUsual = 3_600
 const tokenSecondsMin = 600
 const tokenSecondsMax = 2 ** 32
 
-/** The wish for a token of a ServiceAccount. */
+/** A request for a ServiceAccount token. */
 export const tokenRequest = defineKind<TokenRequest>({
   kind: "TokenRequest",
   group: "authentication.k8s.io",

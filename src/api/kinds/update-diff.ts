@@ -3,7 +3,7 @@ import { equalJson } from "../../base/json.ts"
 import { forbidden, type FieldError } from "../field-error.ts"
 import { internalForm } from "./internal-form.ts"
 
-/** Refuses a change and shows it as `diff -u` would, in the form that the server holds. Upstream: util/diff. */
+/** Rejects a change, and shows it as a unified diff of the server's internal form. Upstream: util/diff. */
 export function changeForbidden(type: string, field: string, why: string, now: unknown, before: unknown): FieldError[] {
   return equalJson(internalForm(type, now), internalForm(type, before))
     ? []

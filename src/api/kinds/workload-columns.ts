@@ -11,13 +11,13 @@ interface Workload {
 const joined = ({ spec }: Workload, field: "name" | "image"): string =>
   (spec?.template?.spec?.containers ?? []).map((container) => container[field] ?? "").join(",")
 
-/** "a=b" of a selector, "<none>" for an empty one, "<error>" for one that is none. */
+/** Formats a selector as "a=b", an empty one as "<none>" and an invalid one as "<error>". */
 export function selectorCell(selector: SelectorObject | undefined): string {
   const parsed = fromObject(selector ?? {})
   return parsed.ok ? selectorText(parsed.value) || "<none>" : "<error>"
 }
 
-/** What `-o wide` adds for everything that makes Pods of a template. */
+/** The `-o wide` columns of every kind with a Pod template. */
 export const templateColumns: readonly ColumnOptions<Workload>[] = [
   wide("Containers", (object) => joined(object, "name")),
   wide("Images", (object) => joined(object, "image")),
@@ -27,7 +27,7 @@ export const workloadColumns: readonly ColumnOptions<Workload>[] = [
   wide("Selector", ({ spec }) => selectorCell(spec?.selector)),
 ]
 
-/** "a=b,c=d" in the order of keys; "<none>" without any. */
+/** Formats labels as "a=b,c=d", sorted by key, or "<none>". */
 export const labelsCell = (labels: Readonly<Record<string, string>> | undefined): string =>
   Object.entries(labels ?? {})
     .sort(([a], [b]) => (a < b ? -1 : 1))

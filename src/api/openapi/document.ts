@@ -10,7 +10,7 @@ import { info, pathItem, security } from "./path-items.ts"
 import { swagger } from "./swagger.ts"
 import { schemaTexts, type Schema } from "./texts.ts"
 
-/** Every document of a server tells of these besides. */
+/** Schemas that every document includes. */
 const besides = [
   "meta/v1/Status",
   "meta/v1/DeleteOptions",
@@ -19,7 +19,7 @@ const besides = [
   "meta/v1/APIResourceList",
 ].map(schemaName)
 
-/** Documents are made once a registry. */
+/** Documents are cached per registry. */
 const made = new WeakMap<Registry, Map<string, Json>>()
 
 function once(registry: Registry, name: string, make: () => Json): Json {
@@ -30,11 +30,11 @@ function once(registry: Registry, name: string, make: () => Json): Json {
   return document
 }
 
-/** "api/v1", "apis/apps/v1": what there is a document for, in the order of the registry. */
+/** The document names, such as "api/v1" and "apis/apps/v1", in registry order. */
 const namesOf = ({ kinds }: Registry): readonly string[] => [...new Set(kinds.map(documentOf))]
 const documentOf = ({ group, version }: Kind): string => (group === "" ? `api/${version}` : `apis/${group}/${version}`)
 
-/** `/openapi/v3`: where the documents are. Their addresses change with what they say, as clients keep them for good. */
+/** `/openapi/v3`: the index of documents. Their URLs change with their content, because clients cache them forever. */
 export function openApiIndex(registry: Registry): Json {
   return once(registry, "", () => {
     const { stamp } = schemaTexts()
@@ -53,7 +53,7 @@ export function openApiIndex(registry: Registry): Json {
   })
 }
 
-/** `/openapi/v3/apis/apps/v1`: the paths and schemas of one group in one version; undefined where there is none. */
+/** `/openapi/v3/apis/apps/v1`: the paths and schemas of one group version, or undefined if it is not served. */
 export function openApiV3(registry: Registry, name: string): Json | undefined {
   const kinds = registry.kinds.filter((kind) => documentOf(kind) === name)
   if (kinds.length === 0) return undefined
@@ -65,12 +65,12 @@ export function openApiV3(registry: Registry, name: string): Json | undefined {
   }))
 }
 
-/** `/openapi/v2`: all of it in the older form, which knows no schemas but definitions. */
+/** `/openapi/v2`: everything in one Swagger document, which has `definitions` instead of component schemas. */
 export function openApiV2(registry: Registry): Json {
   return once(registry, "v2", () => swagger(registry.kinds.flatMap(routesOf), schemasOf(registry.kinds)))
 }
 
-/** The schemas of these kinds and of all that they are made of, in the order of their names. */
+/** The schemas of these kinds and of all the types they reference, sorted by name. */
 function schemasOf(kinds: readonly Kind[]): Readonly<Record<string, Schema>> {
   const built = schemaTexts().schemas
   const schemas = kinds.some(({ defined }) => defined) ? { ...built, ...defining.schemas(kinds, built) } : built

@@ -1,6 +1,6 @@
 import type { Kind } from "../kind.ts"
 
-/** Where Kubernetes' sources keep the types of a group, where that is not `io.k8s.api`. */
+/** The upstream package of each group whose types are not under `io.k8s.api`. */
 const packages: Readonly<Record<string, string>> = {
   "": "io.k8s.api.core",
   meta: "io.k8s.apimachinery.pkg.apis.meta",
@@ -11,7 +11,7 @@ const packages: Readonly<Record<string, string>> = {
   "apiregistration.k8s.io": "io.k8s.kube-aggregator.pkg.apis.apiregistration",
 }
 
-/** The name by which OpenAPI documents know a definition: "apps/v1/DeploymentSpec" → "io.k8s.api.apps.v1.DeploymentSpec". */
+/** The OpenAPI name of a definition: "apps/v1/DeploymentSpec" → "io.k8s.api.apps.v1.DeploymentSpec". */
 export function schemaName(id: string): string {
   const parts = id.split("/")
   const name = parts.pop() ?? ""
@@ -20,6 +20,6 @@ export function schemaName(id: string): string {
   return `${packages[group] ?? `io.k8s.api.${group.replace(/\..*$/, "")}`}${version}.${name}`
 }
 
-/** The name of a kind's own schema; that of a custom resource begins with its group read backwards: "com.example.v1.Widget". */
+/** The name of a kind's schema. For a custom resource it starts with the reversed group: "com.example.v1.Widget". */
 export const nameOfKind = ({ schema, defined, group, version, kind }: Kind): string =>
   defined ? `${group.split(".").toReversed().join(".")}.${version}.${kind}` : schemaName(schema)

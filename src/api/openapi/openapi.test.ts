@@ -21,7 +21,7 @@ const v3 = (name: string): Document => openApiV3(builtinRegistry, name) as unkno
 const names = (): readonly string[] => Object.keys((openApiIndex(builtinRegistry) as { paths: object }).paths)
 
 describe("the OpenAPI documents of a server", () => {
-  test("are one for each group in each version, at an address that changes with what is served", () => {
+  test("exist for each group version, at a URL that changes with their content", () => {
     expect(names()).toContain("apis/apps/v1")
     expect(names().length).toBe(new Set(builtinRegistry.kinds.map(({ apiVersion }) => apiVersion)).size)
     const other = openApiIndex(createRegistry([deployment])) as { paths: Record<string, { serverRelativeURL: string }> }
@@ -31,7 +31,7 @@ describe("the OpenAPI documents of a server", () => {
     expect(openApiV3(builtinRegistry, "apis/nosuch/v1")).toBeUndefined()
   })
 
-  test("hold every schema that they refer to, in both forms", () => {
+  test("contain every schema that they refer to, in v2 and v3", () => {
     for (const document of [...names().map(v3), openApiV2(builtinRegistry) as unknown as Document]) {
       const known =
         (document as Partial<Document>).components?.schemas ??
@@ -43,7 +43,7 @@ describe("the OpenAPI documents of a server", () => {
     }
   })
 
-  test("tell of every kind what it is, and where it is served", () => {
+  test("list every kind's group, version and paths", () => {
     for (const kind of builtinRegistry.kinds) {
       const { components, paths } = v3(kind.group === "" ? `api/${kind.version}` : `apis/${kind.group}/${kind.version}`)
       expect(components.schemas[schemaName(kind.schema)]?.["x-kubernetes-group-version-kind"], kind.kind).toEqual([
@@ -56,7 +56,7 @@ describe("the OpenAPI documents of a server", () => {
     }
   })
 
-  test("give no two operations one name", () => {
+  test("have unique operation ids", () => {
     const ids = names().flatMap((name) =>
       Object.values(v3(name).paths).flatMap((item) =>
         Object.values(item).flatMap(({ operationId }) => operationId ?? []),
@@ -68,7 +68,7 @@ describe("the OpenAPI documents of a server", () => {
     expect(ids).toContain("deleteCoreV1CollectionNamespacedPod")
   })
 
-  test("carry what clients merge by, and which parameters a write understands", () => {
+  test("include patch merge strategies and the query parameters of writes", () => {
     const { paths, components } = v3("api/v1")
     const { containers, volumes } = components.schemas[schemaName("v1/PodSpec")]?.properties ?? {}
     expect(containers).toMatchObject({

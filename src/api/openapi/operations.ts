@@ -6,11 +6,11 @@ import { nameOfKind, schemaName } from "./names.ts"
 type Type = "string" | "integer" | "boolean"
 type Parameters = Readonly<Record<string, Type>>
 
-/** What a request does, as documents call it, and which parameters of its query are understood. */
+/** A verb as OpenAPI documents describe it, with its query parameters. */
 interface Action {
   readonly method: "get" | "post" | "put" | "patch" | "delete"
   readonly action: "get" | "list" | "post" | "put" | "patch" | "delete" | "deletecollection"
-  /** As in "createAppsV1NamespacedDeployment". */
+  /** The prefix of the operation id, as in "createAppsV1NamespacedDeployment". */
   readonly word: string
   readonly codes: readonly number[]
   readonly query: Parameters
@@ -65,7 +65,7 @@ const actions: Readonly<Record<Exclude<Verb, "watch">, Action>> = {
 const ofCollections: readonly string[] = ["list", "create", "deletecollection"]
 const ofObjects: readonly string[] = ["get", "update", "patch", "delete"]
 
-/** Subresources that are written and read as another kind than the one that they are below. */
+/** Subresources whose kind differs from their parent's. */
 const otherKinds: Readonly<Record<string, GroupVersionKind & { readonly only?: Verb }>> = {
   scale: { group: "autoscaling", version: "v1", kind: "Scale" },
   binding: { group: "", version: "v1", kind: "Binding", only: "create" },
@@ -74,10 +74,10 @@ const otherKinds: Readonly<Record<string, GroupVersionKind & { readonly only?: V
   finalize: { group: "", version: "v1", kind: "Namespace", only: "update" },
 }
 
-/** What lies behind these is no object. */
+/** Subresources that return a stream instead of an object. */
 const streams: readonly string[] = ["log", "exec", "attach", "portforward", "proxy"]
 
-/** One path of a document: what can be asked of it. `names` are those in its braces. */
+/** One path of a document, with its operations. `names` are its path parameters. */
 export interface Route {
   readonly path: string
   readonly names: readonly string[]
@@ -91,12 +91,12 @@ export interface Operation extends Omit<Action, "query"> {
   /** "apps_v1" */
   readonly tag: string
   readonly about: GroupVersionKind
-  /** Schemas of the body and of the answer; undefined where there is none. */
+  /** Schemas of the request body and the response, or undefined if there is none. */
   readonly body: string | undefined
   readonly answer: string | undefined
 }
 
-/** The paths at which a kind is served, with what can be done there. The deprecated `/watch/` paths are left out. */
+/** The paths at which a kind is served, with their operations. The deprecated `/watch/` paths are omitted. */
 export function routesOf(kind: Kind): readonly Route[] {
   const home = collectionPath(kind, kind.namespaced ? "{namespace}" : undefined)
   const names = kind.namespaced ? ["namespace"] : []

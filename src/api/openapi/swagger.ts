@@ -3,7 +3,7 @@ import type { Operation, Route } from "./operations.ts"
 import { gvk, info, json, patchTypes, reasons, security } from "./path-items.ts"
 import type { Schema } from "./texts.ts"
 
-/** All routes and schemas in the older form of OpenAPI, which knows no schemas but definitions. */
+/** Builds an OpenAPI v2 (Swagger) document, which has `definitions` instead of component schemas. */
 export function swagger(routes: readonly Route[], schemas: Readonly<Record<string, Schema>>): JsonObject {
   const definitions = Object.fromEntries(
     Object.entries(schemas).map(([name, schema]) => [name, olderDefinition(schema)]),
@@ -21,7 +21,7 @@ function olderDefinition(schema: Schema): JsonObject {
   return { type: "object", "x-kubernetes-group-version-kind": kinds }
 }
 
-/** A schema in that form: a reference stands alone, and is elsewhere. */
+/** Converts a schema to v2, in which a reference is not wrapped in allOf and points to `#/definitions/`. */
 function olderSchema(schema: Schema): JsonObject {
   const {
     allOf,
@@ -34,7 +34,7 @@ function olderSchema(schema: Schema): JsonObject {
   } = schema as Schema & JsonObject
   const { properties, items, additionalProperties: values, ...own } = rest as Schema
   const $ref = (schema.$ref ?? allOf?.[0]?.$ref)?.replace("#/components/schemas/", "#/definitions/")
-  // Clients would reject a null, or a field that is preserved but not declared, so such a schema says less.
+  // Clients would reject a null, or a field that is preserved but not declared, so such a schema is made less strict.
   const isOpen = isNullable(schema) || "x-kubernetes-preserve-unknown-fields" in own
   const older: Record<string, unknown> = { ...own, ...($ref && { $ref }) }
   if (isOpen) delete older["type"]

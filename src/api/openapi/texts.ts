@@ -1,7 +1,7 @@
 import type { Json } from "../../base/json.ts"
 import { schemas, stamp } from "./schemas.ts"
 
-/** A schema of OpenAPI v3. */
+/** An OpenAPI v3 schema. */
 export interface Schema {
   readonly description?: string
   readonly type?: string
@@ -24,13 +24,13 @@ export interface Schema {
   readonly "x-kubernetes-patch-strategy"?: string
 }
 
-/** The schemas of all types by their names, and what tells one edition of them from another. */
+/** The schemas of all types by name, and a stamp that identifies their version. */
 export interface SchemaTexts {
   readonly schemas: Readonly<Record<string, Schema>>
   readonly stamp: string
 }
 
-/** A megabyte of text: read on first use. */
+/** About a megabyte of JSON, parsed on first use. */
 const read: SchemaTexts[] = []
 
 export const schemaTexts = (): SchemaTexts =>

@@ -1,7 +1,7 @@
 import { isMap, keyValue, patchMarker } from "./patch-schema.ts"
 import type { Values } from "./patch-schema.ts"
 
-/** What identifies an item: its merge key's value, or a scalar itself. */
+/** An item's identity: the value of its merge key, or the scalar itself. */
 const identity = (item: unknown, mergeKey: string): unknown =>
   mergeKey ? (isMap(item) ? item[mergeKey] : undefined) : item
 
@@ -12,7 +12,7 @@ function positionIn(list: Values, item: unknown, mergeKey: string): number {
 
 export const isDeletion = (item: unknown): boolean => isMap(item) && item[patchMarker] === "delete"
 
-/** `items` in the order in which `order` has them; deletions last. */
+/** Sorts `items` by their position in `order`, with deletions last. */
 export function inOrderOf(items: Values, order: Values, mergeKey: string): unknown[] {
   if (mergeKey) for (const item of [...items, ...order]) keyValue(item, mergeKey)
   const kept = mergeKey ? items.filter((item) => !isDeletion(item)) : items
@@ -21,7 +21,7 @@ export function inOrderOf(items: Values, order: Values, mergeKey: string): unkno
   return [...placed.sort((a, b) => a.place - b.place).map(({ item }) => item), ...deleted]
 }
 
-/** Splits `items` into those that `by` has and the rest. */
+/** Splits `items` into those that are in `by` and the rest. */
 function partition(items: Values, by: Values, mergeKey: string): [present: unknown[], absent: unknown[]] {
   if (mergeKey) for (const item of items) keyValue(item, mergeKey)
   const present = (item: unknown): boolean => positionIn(by, item, mergeKey) >= 0
@@ -29,8 +29,9 @@ function partition(items: Values, by: Values, mergeKey: string): [present: unkno
 }
 
 /**
- * Puts a merged list in order: the patch's items as `patchOrder` has them, the server's own as `serverOrder` has them, woven so that
- * each of the server's comes before the patch's items that it preceded on the server. Upstream: "preserve order in strategic merge patch".
+ * Orders a merged list. The patch's items follow `patchOrder` and the server-only items follow `serverOrder`. They are
+ * interleaved so that each server item stays before the patch items that it preceded on the server. Upstream: "preserve
+ * order in strategic merge patch".
  */
 export function weave(merged: Values, patchOrder: Values, serverOrder: Values, mergeKey: string): unknown[] {
   const [ours, theirs] = partition(merged, patchOrder, mergeKey)

@@ -1,7 +1,10 @@
 import { equalJson, isObject } from "../../base/json.ts"
 import type { Json, JsonObject } from "../../base/json.ts"
 
-/** Applies a JSON merge patch (RFC 7386): null deletes, objects merge, all else replaces. Inputs stay as they are. */
+/**
+ * Applies a JSON merge patch (RFC 7386): null deletes, objects merge and everything else replaces. The inputs are not
+ * modified.
+ */
 export function applyMerge(target: Json | undefined, patch: Json): Json {
   if (!isObject(patch)) return patch
   const result: Record<string, Json> = isObject(target) ? { ...target } : {}
@@ -12,7 +15,7 @@ export function applyMerge(target: Json | undefined, patch: Json): Json {
   return result
 }
 
-/** Two merge patches as one, the second having the last word; nulls stay, for they are what the patch says. */
+/** Combines two merge patches, and the second wins. Nulls are kept, because they are deletions. */
 function combineMerge(first: JsonObject, second: JsonObject): JsonObject {
   const result: Record<string, Json> = { ...first }
   for (const [key, value] of Object.entries(second)) {
@@ -22,7 +25,7 @@ function combineMerge(first: JsonObject, second: JsonObject): JsonObject {
   return result
 }
 
-/** The merge patch that makes `modified` of `original`. */
+/** The merge patch that turns `original` into `modified`. */
 export function diffMerge(original: JsonObject, modified: JsonObject): JsonObject {
   const patch: Record<string, Json> = {}
   for (const [key, value] of Object.entries(modified)) {
@@ -38,8 +41,9 @@ export function diffMerge(original: JsonObject, modified: JsonObject): JsonObjec
 }
 
 /**
- * `kubectl apply` for kinds without merge facts (custom resources): brings what `modified` says to `current`, and takes away what it no
- * longer says compared with `original`. Upstream: apimachinery's util/jsonmergepatch.
+ * The three-way patch of `kubectl apply` for kinds without merge strategies (custom resources). It applies the fields
+ * of `modified` to `current`, and deletes those that were removed since `original`. Upstream: apimachinery's
+ * util/jsonmergepatch.
  */
 export function mergeThreeWayJson(original: JsonObject, modified: JsonObject, current: JsonObject): JsonObject {
   const changes = filterNulls(diffMerge(current, modified), false)
@@ -47,7 +51,7 @@ export function mergeThreeWayJson(original: JsonObject, modified: JsonObject, cu
   return combineMerge(deletions, changes)
 }
 
-/** Keeps of a merge patch its deletions alone, or all but them. */
+/** Keeps only the deletions of a merge patch, or everything except them. */
 export function filterNulls(patch: JsonObject, nulls: boolean): JsonObject {
   const kept: Record<string, Json> = {}
   for (const [key, value] of Object.entries(patch)) {
@@ -59,7 +63,7 @@ export function filterNulls(patch: JsonObject, nulls: boolean): JsonObject {
   return kept
 }
 
-// A field may bear any name, even that of the prototype.
+// A field may have any name, including `__proto__`.
 function put(target: Record<string, Json>, key: string, value: Json): void {
   if (key === "__proto__")
     Object.defineProperty(target, key, { value, enumerable: true, configurable: true, writable: true })

@@ -6,13 +6,16 @@ import { draftOf } from "../draft.ts"
 import { PatchError } from "./patch-schema.ts"
 
 const operationsMax = 10_000
-/** Characters of JSON that all copies of a patch may add together: each can copy what the ones before have made. Upstream: JSONPatchMaxCopyBytes. */
+/**
+ * The total size, in characters of JSON, that a patch's copy operations may add. Each can copy the results of earlier
+ * ones. Upstream: JSONPatchMaxCopyBytes.
+ */
 const copiedMax = 3 * 1024 * 1024
 const known = new Set(["add", "remove", "replace", "move", "copy", "test"])
 
 /**
- * Applies a JSON patch (RFC 6902) to a copy. Throws {@link PatchError} where the patch is none, or an operation does not fit;
- * removing what is not there is an error as upstream's library has it.
+ * Applies a JSON patch (RFC 6902) to a copy. Throws {@link PatchError} if the patch is malformed or an operation does
+ * not apply. As in upstream's library, removing a missing value is an error.
  */
 export function applyJsonPatch(target: Json, patch: Json): Json {
   if (!Array.isArray(patch))
@@ -33,7 +36,7 @@ export function applyJsonPatch(target: Json, patch: Json): Json {
     const valueAt = (pointer: Json | undefined): Json | undefined =>
       Pointer.fromJSON(under(pointer)).get(holder) as Json | undefined
     if (op === "test") {
-      // The library would look for the shortest way from one value to the other, which takes very long for long lists.
+      // The library would compute a minimal diff of the two values, which is very slow for long lists.
       if (equalJson(valueAt(at) ?? null, operation["value"] ?? null)) continue
       throw new PatchError(`testing value ${at} failed: test failed`)
     }
@@ -52,7 +55,10 @@ export function applyJsonPatch(target: Json, patch: Json): Json {
   return holder.root
 }
 
-/** A pointer into the document, which hangs below a root so that the whole of it can be replaced too; what does not begin with a slash leads nowhere. */
+/**
+ * Rewrites a pointer for the wrapped document, which sits under a root key so that it can be replaced as a whole. A
+ * pointer without a leading slash resolves to nothing.
+ */
 function under(pointer: Json | undefined): string {
   if (typeof pointer !== "string" || pointer === "") return "/root"
   return pointer.startsWith("/") ? `/root${pointer}` : "/nowhere/at-all"

@@ -1,27 +1,29 @@
 /**
- * What a strategic merge patch must know of a type: which lists merge, by which key, and which maps name the fields
- * that stay. Made from the schema and our table of merge facts (schema/), or by hand.
+ * The type information for a strategic merge patch: which lists merge, by which key, and which maps use retainKeys.
+ * Built from the schema and our table of merge strategies (schema/), or by hand.
  */
 export interface PatchSchema {
-  /** For messages. */
+  /** Used in error messages. */
   readonly name: string
-  /** The facts of one field; undefined where the type has no such field. */
+  /** The merge settings of one field, or undefined if the type has no such field. */
   field(name: string): PatchField | undefined
 }
 
 export interface PatchField {
-  /** Of the field's value, or of a list's items. */
+  /** The schema of the field's value, or of a list's items. */
   readonly schema: PatchSchema
   readonly strategy: "merge" | "replace" | ""
-  /** The patch lists the fields that stay; others go (a union such as a volume's source). */
+  /**
+   * Whether the patch lists the fields to keep, so that the others are removed (for unions such as a volume's source).
+   */
   readonly retainKeys: boolean
-  /** "" for lists of scalars and where there is none. */
+  /** "" for lists of scalars and fields without a merge key. */
   readonly mergeKey: string
 }
 
-/** A patch that cannot be understood or does not fit. */
+/** A patch that is malformed or does not apply. */
 export class PatchError extends Error {
-  /** What is wrong with it: that it is no patch, that it asks for too much, or that it does not fit. */
+  /** The kind of failure: the patch is malformed, is too large, or does not apply. */
   readonly fault: "unreadable" | "too large" | "unfit"
 
   constructor(message: string, fault: PatchError["fault"] = "unfit") {
@@ -41,7 +43,7 @@ export const orderPrefix = "$setElementOrder/"
 export const isMap = (value: unknown): value is Mutable =>
   typeof value === "object" && value !== null && !Array.isArray(value)
 
-/** Go's kinds as far as JSON has them: two values of one kind can merge. */
+/** The Go reflect kind of a JSON value. Only values of the same kind can merge. */
 export const kindOfValue = (value: unknown): string =>
   Array.isArray(value) ? "list" : value === null ? "null" : isMap(value) ? "map" : typeof value
 
@@ -59,7 +61,7 @@ export function keyValue(item: unknown, mergeKey: string): unknown {
   return item[mergeKey]
 }
 
-/** The kind of the items of all `lists`, which must be one; lists of lists cannot merge. */
+/** The kind that all items of `lists` must share. Lists of lists cannot merge. */
 export function itemKind(...lists: readonly Values[]): string {
   const kinds = new Set(lists.flat().map(kindOfValue))
   if (kinds.has("list")) throw new PatchError("lists of lists are not supported")

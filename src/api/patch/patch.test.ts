@@ -112,7 +112,7 @@ const json = fc.dictionary(
   { noNullPrototype: true },
 )
 
-test("a merge patch made of two objects leads from one to the other", () => {
+test("applying the merge patch between two objects turns one into the other", () => {
   fc.assert(
     fc.property(json, json, (before, after) => {
       const [from, to] = [before as JsonObject, after as JsonObject]
@@ -145,7 +145,7 @@ const lists: PatchSchema = schemaOf(
 const emptyAsAbsent = (value: Mutable): Mutable =>
   Object.fromEntries(Object.entries(value).filter(([, part]) => Object.keys(part as object).length > 0))
 
-test("a strategic patch made of two objects leads from one to the other, and changes neither", () => {
+test("applying the strategic patch between two objects turns one into the other, and modifies neither", () => {
   fc.assert(
     fc.property(holder, holder, (from, to) => {
       const before = JSON.stringify([from, to])
@@ -156,13 +156,13 @@ test("a strategic patch made of two objects leads from one to the other, and cha
   )
 })
 
-// An author who drops the whole list drops what others put into it too: as in Kubernetes.
+// As in Kubernetes, removing a whole list from a manifest also removes the items that others added.
 const named = fc.record(
   { mergingList: fc.uniqueArray(item, { selector: ({ name }) => name, minLength: 1 }) },
   { noNullPrototype: true },
 )
 
-test("apply keeps what others added and takes away what the author dropped", () => {
+test("apply keeps items that others added and removes those dropped from the manifest", () => {
   fc.assert(
     fc.property(named, named, (original, modified) => {
       const current = { ...original, mergingList: [...original.mergingList, { name: "sidecar", value: "1" }] }
@@ -173,7 +173,7 @@ test("apply keeps what others added and takes away what the author dropped", () 
   )
 })
 
-test("a JSON patch edits a copy, and one that does not fit is refused", () => {
+test("a JSON patch edits a copy, and one that does not apply is rejected", () => {
   const target: Json = Object.freeze({ a: [1, 2], b: { c: "d" } })
   const patch: Json = [
     { op: "test", path: "/b/c", value: "d" },
@@ -194,12 +194,12 @@ test("a JSON patch edits a copy, and one that does not fit is refused", () => {
   }
 })
 
-test("a JSON patch whose copies double and double is refused before it has made anything big", () => {
+test("a JSON patch with exponentially growing copies is rejected early", () => {
   const doubling = Array.from({ length: 40 }, (_, i) => ({ op: "copy", from: "/data", path: `/data/${i}` }))
   expect(() => applyJsonPatch({ data: { a: "x" } }, doubling)).toThrow("the accumulated size increase of copy")
 })
 
-test("a JSON patch compares long lists in no time, and finds null where there is nothing", () => {
+test("a JSON patch test is fast on long lists, and treats a missing value as null", () => {
   const [one, other] = ["a", "b"].map((letter) => Array.from({ length: 50_000 }, (_, i) => `${letter}${i}`)) as [
     string[],
     string[],

@@ -15,18 +15,18 @@ import {
 } from "./patch-schema.ts"
 import type { Mutable, PatchSchema, Values } from "./patch-schema.ts"
 
-/** How directives are taken: obeyed when a patch is applied, kept when two patches become one. */
+/** How directives are handled: executed when a patch is applied, and kept when two patches are combined. */
 type Mode = "apply" | "combine"
 
 /**
- * Applies a strategic merge patch; neither input is changed. Throws {@link PatchError} where the patch does not fit.
- * Upstream: apimachinery's util/strategicpatch, "Strategic Merge Patch" of the API conventions.
+ * Applies a strategic merge patch without modifying either input. Throws {@link PatchError} if the patch does not
+ * apply. Upstream: apimachinery's util/strategicpatch, and "Strategic Merge Patch" in the API conventions.
  */
 export function applyStrategic(original: Mutable, patch: Mutable, schema: PatchSchema): Mutable {
   return mergeMap(original, patch, schema, "apply")
 }
 
-/** Makes one patch of two, the second having the last word. */
+/** Combines two patches into one, and the second wins. */
 export function combineStrategic(first: Mutable, second: Mutable, schema: PatchSchema): Mutable {
   return mergeMap(first, second, schema, "combine")
 }
@@ -73,7 +73,7 @@ function listOr(value: unknown): Values {
   return value
 }
 
-/** Merges the list that an order directive speaks of, and puts it in that order. */
+/** Merges the list that a $setElementOrder directive names, and puts it in that order. */
 function mergeOrdered(directive: string, result: Mutable, rest: Mutable, schema: PatchSchema, mode: Mode): void {
   const order = listOr(rest[directive])
   if (mode === "combine") {
@@ -96,7 +96,7 @@ function mergeOrdered(directive: string, result: Mutable, rest: Mutable, schema:
   delete rest[key]
 }
 
-// The items that a patch brings must come in the order that it asks for.
+// The patch's items must appear in the order of its directive.
 function checkOrder(patch: Values, order: Values, mergeKey: string): void {
   if (!patch.length || !order.length) return
   const id = (item: unknown): unknown => (mergeKey ? keyValue(item, mergeKey) : item)
@@ -144,7 +144,7 @@ function setOrDelete(result: Mutable, key: string, value: unknown, mode: Mode): 
 
 interface MergedList {
   readonly merged: Values
-  /** The order that the server's items count as having. */
+  /** The server's item order to use for interleaving. */
   readonly serverOrder: Values
 }
 
@@ -175,10 +175,10 @@ function mergeList(
   return as(weave(merged, news, kept, mergeKey), serverOrder)
 }
 
-// Nulls in an item that is new have nothing to delete.
+// Nulls in a new item have nothing to delete.
 const withoutNulls = (item: unknown, mode: Mode): unknown => (mode === "apply" ? withoutDirectives(item, mode) : item)
 
-/** Takes the items with directives out of a patch's list and does what they say. */
+/** Executes the directive items in a patch's list, and removes them from it. */
 function special(original: Values, patch: Values, mergeKey: string): { kept: Values; news: Values; replaced: boolean } {
   let kept = original
   let replace = false
@@ -198,7 +198,10 @@ function special(original: Values, patch: Values, mergeKey: string): { kept: Val
   return replace ? { kept: news, news: [], replaced: true } : { kept, news, replaced: false }
 }
 
-/** What a patch adds whole: without items and fields that only carry directives, and, where it is applied, without nulls. */
+/**
+ * Cleans a value that a patch adds whole: removes the items and fields that only carry directives and, when applying,
+ * nulls.
+ */
 function withoutDirectives<T>(value: T, mode: Mode): T {
   const carries = (item: unknown): boolean => isMap(item) && Object.hasOwn(item, patchMarker)
   if (Array.isArray(value))

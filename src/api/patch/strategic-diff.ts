@@ -16,21 +16,24 @@ import type { Mutable, PatchSchema, Values } from "./patch-schema.ts"
 import { combineStrategic } from "./strategic-apply.ts"
 
 interface Options {
-  /** Say in which order lists should be. */
+  /** Whether to emit $setElementOrder directives. */
   readonly order: boolean
   readonly additions: boolean
   readonly deletions: boolean
   readonly retainKeys: boolean
 }
 
-/** The strategic merge patch that makes `modified` of `original`. Throws {@link PatchError} where lists cannot be told apart. */
+/**
+ * The strategic merge patch that turns `original` into `modified`. Throws {@link PatchError} if list items cannot be
+ * identified.
+ */
 export function diffStrategic(original: Mutable, modified: Mutable, schema: PatchSchema): Mutable {
   return diffMaps(original, modified, schema, { order: true, additions: true, deletions: true, retainKeys: false })
 }
 
 /**
- * `kubectl apply`: a patch for `current` that brings what `modified` says and takes away what it no longer says
- * compared with `original`, leaving what others added. Their changes to fields that `modified` names are overwritten.
+ * The three-way patch of `kubectl apply`. It applies the fields of `modified` to `current`, deletes those that were
+ * removed since `original`, and keeps those that others added. Others' changes to fields in `modified` are overwritten.
  */
 export function mergeThreeWay(original: Mutable, modified: Mutable, current: Mutable, schema: PatchSchema): Mutable {
   const changes = diffMaps(current, modified, schema, {
@@ -84,7 +87,7 @@ function diffField(
   const structured = isMap(value) || Array.isArray(value)
   const field = structured ? schema.field(key) : undefined
   if (structured && !field) {
-    // A field that the type does not have may stay as it is.
+    // An unknown field is accepted if it is unchanged.
     if (!same(before, value))
       throw new PatchError(`unable to find api field in struct ${schema.name} for the json field "${key}"`)
     return
@@ -131,7 +134,7 @@ function diffLists(
   return { add, remove: [], order: say ? keys.map((key) => ({ [mergeKey]: key })) : [] }
 }
 
-/** Walks both sorted lists side by side, like a merge; equal entries pair off one by one. */
+/** Walks two sorted lists in step, as in a merge sort. Equal entries are paired one to one. */
 function side<T>(
   left: readonly T[],
   right: readonly T[],

@@ -27,7 +27,7 @@ export const listed = (noun: string, names: readonly string[]): string => `${plu
 
 export const uses = (users: readonly unknown[]): string => (users.length === 1 ? "uses" : "use")
 
-/** The names of the containers for which a test holds. */
+/** The names of the containers that match a predicate. */
 export const containersWhere = (spec: PodSpec, test: (container: Container) => unknown): readonly string[] =>
   allContainers(spec)
     .filter(test)
@@ -51,7 +51,7 @@ export type SharedContext = Pick<
 export const securityContexts = (spec: PodSpec): readonly SharedContext[] =>
   [spec, ...allContainers(spec)].map(({ securityContext }) => securityContext ?? {})
 
-/** Where a forbidden setting is made: `pod and container "a"`; "" if nowhere. */
+/** Where a forbidden setting occurs, such as `pod and container "a"`, or "" if nowhere. */
 export function setters(spec: PodSpec, isForbidden: (context: SharedContext) => unknown): string {
   const names = containersWhere(spec, ({ securityContext }) => isForbidden(securityContext ?? {}))
   const pod = isForbidden(spec.securityContext ?? {}) ? ["pod"] : []

@@ -55,7 +55,7 @@ export const accountUser = (namespace: string, name: string): Identity => ({
   groups: ["system:serviceaccounts", `system:serviceaccounts:${namespace}`, "system:authenticated"],
 })
 
-/** The ServiceAccount that a user name stands for, if any. */
+/** The ServiceAccount that a user name denotes, if any. */
 export function accountOfUser(user: string): { readonly namespace: string; readonly name: string } | undefined {
   if (!user.startsWith(accountPrefix)) return undefined
   const [namespace, name, ...more] = user.slice(accountPrefix.length).split(":")

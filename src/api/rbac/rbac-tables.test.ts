@@ -66,6 +66,6 @@ describeJudged(
         : allGrantsOf(policy, { name, groups }).length === 0
     },
   },
-  // No API lists the subjects that may do something.
+  // No API lists the subjects that have a permission.
   ["TestSubjectLocator"],
 )

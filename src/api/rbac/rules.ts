@@ -9,7 +9,7 @@ export interface PolicyRule {
   readonly nonResourceURLs?: readonly string[]
 }
 
-/** What a request does, as authorizers see it. A `RequestInfo` is one. */
+/** A request's attributes, as authorizers see them. A `RequestInfo` satisfies this type. */
 export interface Action {
   readonly verb: string
   /** False for URLs such as /healthz, of which only `path` counts. */
@@ -77,7 +77,7 @@ export function breakDown(rule: PolicyRule): readonly PolicyRule[] {
   ]
 }
 
-/** The permissions of `wanted` that `held` does not include, one per rule. */
+/** The permissions of `requested` that `held` does not include, one per rule. */
 export const uncovered = (held: readonly PolicyRule[], wanted: readonly PolicyRule[]): readonly PolicyRule[] =>
   wanted.flatMap(breakDown).filter((single) => !held.some((rule) => covers(rule, single)))
 

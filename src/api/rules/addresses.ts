@@ -8,7 +8,10 @@ const cidrText = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64
 const mapped = (text: string): boolean =>
   /^[0:]+:ffff:/i.test(text) && text.includes(":") && parseAddress(text.split("/")[0] ?? "", true)?.family === 4
 
-/** An address of an old field: leading zeros and IPv4 in IPv6 clothes are refused, other unusual texts pass; `known` values of the old object pass as they are. */
+/**
+ * Validates an IP address in a legacy field. Leading zeros and IPv4-mapped IPv6 addresses are rejected, but other
+ * non-canonical forms pass. The old object's values (`known`) always pass.
+ */
 export function validateAddress(
   path: string,
   value: string,
@@ -22,7 +25,7 @@ export function validateAddress(
   return mapped(value) ? [invalid(path, value, "must not be an IPv4-mapped IPv6 address")] : []
 }
 
-/** An address in its one canonical form. */
+/** Validates an IP address that must be in canonical form. */
 export function validateCanonicalAddress(path: string, value: string): FieldError[] {
   const errors = validateAddress(path, value)
   const address = parseAddress(value)
@@ -51,7 +54,7 @@ export function validateCanonicalCidr(path: string, value: string): FieldError[]
   return value === canonical ? [] : [invalid(path, value, `must be in canonical form (${goQuote(canonical)})`)]
 }
 
-/** An address with the length of its network, as interfaces have it: host bits stay. */
+/** Validates an interface address in CIDR form, in which host bits are allowed. */
 export function validateInterfaceAddress(path: string, value: string): FieldError[] {
   const cidr = parseCidr(value, true)
   if (!cidr) return [invalid(path, value, "must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)")]
@@ -59,7 +62,7 @@ export function validateInterfaceAddress(path: string, value: string): FieldErro
   return value === canonical ? [] : [invalid(path, value, `must be in canonical form (${goQuote(canonical)})`)]
 }
 
-/** What the server warns of in an accepted address. */
+/** The warnings for an address that passed validation. */
 export function addressWarnings(path: string, value: string): string[] {
   const address = parseAddress(value, true)
   if (!address) return []

@@ -10,7 +10,7 @@ export type Claim = Served<IPersistentVolumeClaim>
 
 const accessModes = ["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"]
 
-/** What a claim on storage must say. Upstream: core validation's ValidatePersistentVolumeClaimSpec. */
+/** Upstream: core validation's ValidatePersistentVolumeClaimSpec. */
 export function validateClaimSpec(spec: IPersistentVolumeClaimSpec, path: string): FieldError[] {
   const { accessModes: modes = [], dataSource, dataSourceRef } = spec
   const errors = modes.length ? [] : [required(`${path}.accessModes`, "at least 1 access mode is required")]
@@ -24,7 +24,7 @@ export function validateClaimSpec(spec: IPersistentVolumeClaimSpec, path: string
     errors.push(...oneOf(`${path}.volumeMode`, spec.volumeMode, ["Block", "Filesystem"]))
   for (const field of ["dataSource", "dataSourceRef"] as const)
     if (spec[field]) errors.push(...sourceErrors(spec[field], `${path}.${field}`))
-  // Upstream prints the path of a field in place of its value, which comes to nothing.
+  // Upstream passes a field path as the value, which prints as `{}`.
   if (dataSource && dataSourceRef?.namespace)
     errors.push(invalid(path, {}, "may not be specified when dataSourceRef.namespace is specified"))
   else if (dataSource && dataSourceRef && sourceName(dataSource) !== sourceName(dataSourceRef))
@@ -34,7 +34,7 @@ export function validateClaimSpec(spec: IPersistentVolumeClaimSpec, path: string
   return errors
 }
 
-/** How storage may be mounted: known ways, and one Pod alone or others, not both. */
+/** Requires known access modes. ReadWriteOncePod cannot be combined with others. */
 export function accessModeErrors(modes: readonly string[], path: string): FieldError[] {
   const errors = modes
     .filter((mode) => !accessModes.includes(mode))

@@ -13,7 +13,7 @@ export const isCloudDriver = (name: string | undefined): boolean => name === dis
 export const zoneLabel = "topology.kubernetes.io/zone"
 export const outOfServiceTaint = "node.kubernetes.io/out-of-service"
 
-/** On a claim: the node that the scheduler chose, and the provisioner that is to act. */
+/** Annotations on a claim: the node that the scheduler chose, and the responsible provisioner. */
 export const selectedNodeAnnotation = "volume.kubernetes.io/selected-node"
 export const provisionerAnnotation = "volume.kubernetes.io/storage-provisioner"
 /** On a volume: the provisioner that created it. */

@@ -5,11 +5,11 @@ const marks: Readonly<Record<string, readonly string[]>> = {
   StorageClass: ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"],
 }
 
-/** Whether those that name no class get this one. */
+/** Whether a class is marked as the default. */
 export const isDefaultClass = ({ kind, metadata }: ApiObject): boolean =>
   (marks[kind] ?? []).some((mark) => metadata.annotations?.[mark] === "true")
 
-/** The class for those that name none: of several the newest, then the first by name. Upstream: GetDefaultClass. */
+/** The default class. If there are several, the newest wins, then the first by name. Upstream: GetDefaultClass. */
 export function defaultClass(classes: readonly ApiObject[]): ApiObject | undefined {
   const madeAt = ({ metadata }: ApiObject): string => metadata.creationTimestamp ?? ""
   return classes
@@ -19,7 +19,7 @@ export function defaultClass(classes: readonly ApiObject[]): ApiObject | undefin
     )[0]
 }
 
-/** What asks for a class: in a field, or in an annotation as long ago. To ask for none is to ask, too. */
+/** An object that can name a class, in a field or a legacy annotation. An empty name also counts as a choice. */
 export interface Classed extends ApiObject {
   spec?: { storageClassName?: string; ingressClassName?: string }
 }

@@ -3,7 +3,7 @@ import type { ApiObject } from "../meta.ts"
 import { fromObject, matches, type SelectorObject } from "../selectors.ts"
 import type { IntOrString } from "../../base/intorstring.ts"
 
-/** How many of the Pods that a selector takes may be missing when someone makes room on purpose. */
+/** A PodDisruptionBudget: how many of the selected Pods may be unavailable during voluntary disruptions. */
 export interface DisruptionBudget extends ApiObject {
   readonly spec?: {
     readonly selector?: SelectorObject
@@ -20,7 +20,7 @@ export interface BudgetStatus {
   readonly disruptionsAllowed: number
   readonly expectedPods: number
   readonly observedGeneration?: number
-  /** When Pods were promised to go that have not gone yet, by name. */
+  /** The Pods whose eviction was admitted but that still exist, with the time of the eviction. */
   readonly disruptedPods?: Readonly<Record<string, string>>
   readonly conditions?: readonly BudgetCondition[]
 }
@@ -34,7 +34,9 @@ interface BudgetCondition {
   readonly observedGeneration?: number
 }
 
-/** Of one namespace, those that count a Pod. An empty selector takes all Pods, none takes nothing. */
+/**
+ * The budgets of a Pod's namespace that select it. An empty selector matches all Pods, and a missing one matches none.
+ */
 export const budgetsOf = (pod: Pod, budgets: readonly DisruptionBudget[]): readonly DisruptionBudget[] =>
   budgets.filter((budget) => counts(budget, pod))
 
@@ -50,7 +52,10 @@ export function counts({ spec, metadata }: DisruptionBudget, pod: Pod): boolean 
 export const allowedCondition = ({ conditions }: Pick<BudgetStatus, "conditions">): BudgetCondition | undefined =>
   conditions?.find(({ type }) => type === "DisruptionAllowed")
 
-/** The status with the condition that says the same as its count; `now` in the form of the API. Upstream: UpdateDisruptionAllowedCondition. */
+/**
+ * Sets the DisruptionAllowed condition to match `disruptionsAllowed`. `now` is an API timestamp. Upstream:
+ * UpdateDisruptionAllowedCondition.
+ */
 export function withAllowedCondition(status: BudgetStatus, now: string): BudgetStatus {
   const isAllowed = status.disruptionsAllowed > 0
   return withCondition(
@@ -60,7 +65,10 @@ export function withAllowedCondition(status: BudgetStatus, now: string): BudgetS
   )
 }
 
-/** Sets whether Pods may be disrupted, and why; the time is kept where that stays. Upstream: SetStatusCondition. */
+/**
+ * Sets the DisruptionAllowed condition. Its transition time changes only if its status does. Upstream:
+ * SetStatusCondition.
+ */
 export function withCondition(
   status: BudgetStatus,
   said: Pick<BudgetCondition, "status" | "reason" | "message">,

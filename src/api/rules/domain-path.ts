@@ -5,7 +5,7 @@ import { isSubdomain, patternText } from "../names.ts"
 const rest = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+"
 const isRest = new RegExp(`^${rest}$`)
 
-/** A name such as "acme.io/foo": a domain, and any path below it. Upstream: util/validation's IsDomainPrefixedPath. */
+/** Validates a domain-prefixed path such as "acme.io/foo". Upstream: util/validation's IsDomainPrefixedPath. */
 export function domainPath(field: string, value: string): FieldError[] {
   if (!value) return [required(field)]
   const slash = value.indexOf("/")

@@ -3,7 +3,10 @@ import type { FieldError } from "../field-error.ts"
 import { invalid, required } from "../field-error.ts"
 import { isLabel, isSubdomain } from "../names.ts"
 
-/** An address that traffic can be sent to from elsewhere. Upstream: core validation's ValidateEndpointIP. */
+/**
+ * Validates an endpoint address, which must be reachable from other hosts. Upstream: core validation's
+ * ValidateEndpointIP.
+ */
 export function endpointAddress(path: string, text: string): FieldError[] {
   const address = parseAddress(text, true)
   if (!address) return [invalid(path, text, "must be a valid IP address")]
@@ -19,7 +22,7 @@ export function endpointAddress(path: string, text: string): FieldError[] {
   return local ? wrong("may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)") : []
 }
 
-/** A domain with at least two parts, each of them a label. */
+/** Validates a domain with at least two labels. */
 export function fullDomain(path: string, text: string): FieldError[] {
   if (!text) return [required(path)]
   const name = text.replace(/\.$/, "")

@@ -16,9 +16,9 @@ interface Asked {
   readonly limits?: ResourceList | undefined
 }
 
-/** What a LimitRange does to the Pods and claims of its namespace. Upstream: the limitranger plugin. */
+/** Applies a LimitRange to the Pods and claims of its namespace. Upstream: the limitranger plugin. */
 export const limiting = {
-  /** Gives the containers of a Pod what they do not say themselves. */
+  /** Sets the missing requests and limits of a Pod's containers. */
   fill({ spec: range }: LimitRange, { metadata, spec }: Pod): void {
     const usual = range?.limits?.find(({ type }) => type === "Container")
     if (!usual) return
@@ -29,7 +29,7 @@ export const limiting = {
     if (filled.length > 0)
       metadata.annotations = { ...metadata.annotations, [limitedBy]: `LimitRanger plugin set: ${filled.join("; ")}` }
   },
-  /** Why a Pod or a claim is refused. */
+  /** Why a Pod or claim violates the range, or undefined. */
   whyNot({ spec }: LimitRange, object: Pod | Claim): string | undefined {
     const errors = [
       ...new Set(
@@ -40,7 +40,7 @@ export const limiting = {
   },
 }
 
-/** Gives a container what it does not say itself; tells what that was. */
+/** Sets a container's missing requests and limits, and describes what it set. */
 function fillContainer(
   container: Container,
   { defaultRequest = {}, default: limits = {} }: Limit,
@@ -60,7 +60,7 @@ function fillContainer(
   })
 }
 
-/** What an object asks for that limits of this type are about: once, or for each container. */
+/** The resources that a limit of this type applies to: one entry for the object, or one per container. */
 function askedOf(object: Pod | Claim, type: string): readonly Asked[] {
   if (object.kind === "PersistentVolumeClaim")
     return type === object.kind ? [{ requests: (object as Claim).spec?.resources?.requests }] : []
@@ -71,7 +71,7 @@ function askedOf(object: Pod | Claim, type: string): readonly Asked[] {
     : []
 }
 
-/** What the Pod says as a whole goes before the sum of its containers. */
+/** The Pod's total. Pod-level resources take precedence over the containers' sum. */
 function wholePod(spec: PodSpec, list: "requests" | "limits"): ResourceList {
   const own = Object.entries(spec.resources?.[list] ?? {}).filter(([name]) => name === "cpu" || name === "memory")
   return { ...total(spec, list), ...Object.fromEntries(own) }
@@ -109,7 +109,7 @@ function breaches(
 
 type Named = readonly [name: string, amount: Amount]
 
-/** Refuses the first amount that is beyond a bound. The first of them must be there at all. */
+/** Reports the first amount that is beyond a bound. The first amount is required. */
 function beyond(
   rule: string,
   amounts: readonly [Named, Named?],

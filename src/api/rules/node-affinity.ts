@@ -4,7 +4,7 @@ import type { Pod } from "../kinds/core/pod/types.ts"
 import type { ApiObject } from "../meta.ts"
 import { fromMap, fromNodeExpressions, matches, requirement, type LabelSelector } from "../selectors.ts"
 
-/** A term made ready: it selects by labels and by name; a term that says nothing selects nothing, and neither does one with errors. */
+/** A compiled node selector term, which matches by labels and by name. An empty or invalid term matches nothing. */
 interface Term {
   readonly labels: LabelSelector | undefined
   readonly names: readonly { readonly name: string; readonly wanted: boolean }[]
@@ -12,10 +12,13 @@ interface Term {
   readonly errors: readonly string[]
 }
 
-/** What a Pod demands of its node: its node selector, and one of its terms. Upstream: component-helpers' nodeaffinity. */
+/**
+ * A Pod's node requirements: its node selector, and at least one of its affinity terms. Upstream: component-helpers'
+ * nodeaffinity.
+ */
 export interface NodeDemand {
   readonly labels: LabelSelector
-  /** Undefined where it has no affinity; none of an empty list holds. */
+  /** Undefined without required node affinity. An empty list matches nothing. */
   readonly terms: readonly Term[] | undefined
 }
 
@@ -30,7 +33,7 @@ export function demandOf({ spec }: Pod): NodeDemand {
 export const meetsDemand = ({ labels, terms }: NodeDemand, node: ApiObject): boolean =>
   matches(labels, node.metadata.labels) && (terms === undefined || matchesAny(terms, node))
 
-/** Terms of which one must hold; errors name their place below `path`. */
+/** Compiles terms that are ORed. Errors have field paths under `path`. */
 export function compileTerms(terms: readonly INodeSelectorTerm[], path = "nodeSelectorTerms"): readonly Term[] {
   return terms.map((term, i) => compileTerm(term, `${path}[${i}]`))
 }
@@ -38,7 +41,7 @@ export function compileTerms(terms: readonly INodeSelectorTerm[], path = "nodeSe
 export const matchesAny = (terms: readonly Term[], node: ApiObject): boolean =>
   terms.some((term) => matchesTerm(term, node))
 
-/** What is wrong with the terms, in Kubernetes' words for several errors at once; undefined where nothing is. */
+/** The errors in the terms, in Kubernetes' aggregate format, or undefined. */
 export function termsError(terms: readonly Term[]): string | undefined {
   const errors = terms.flatMap((term) => term.errors)
   return errors.length > 1 ? `[${errors.join(", ")}]` : errors[0]
@@ -49,14 +52,14 @@ export interface Preference {
   readonly weight: number
 }
 
-/** Preferences; those that say nothing or weigh nothing are left out. */
+/** Compiles preferred terms, skipping those that are empty or have no weight. */
 export function compilePreferences(preferred: readonly IPreferredSchedulingTerm[], path = ""): readonly Preference[] {
   return preferred
     .map(({ weight, preference }, i) => ({ weight, term: compileTerm(preference, `${path}[${i}]`) }))
     .filter(({ weight, term }) => weight !== 0 && !term.empty)
 }
 
-/** The sum of the weights of the preferences that hold. */
+/** The sum of the weights of the matching preferences. */
 export const preferenceScore = (preferences: readonly Preference[], node: ApiObject): number =>
   preferences.reduce((sum, { term, weight }) => (matchesTerm(term, node) ? sum + weight : sum), 0)
 
@@ -90,7 +93,7 @@ function compileTerm({ matchExpressions = [], matchFields = [] }: INodeSelectorT
   }
 }
 
-/** A selector of these labels and of `more`, as `matchLabelKeys` makes one. */
+/** Adds an equality requirement for each label to a selector, as `matchLabelKeys` does. */
 export function withLabels(selector: LabelSelector, labels: Readonly<Record<string, string>>): LabelSelector {
   const added = Object.entries(labels).flatMap(([key, value]) => {
     const made = requirement(key, "=", [value])

@@ -1,17 +1,17 @@
 import type { FieldError } from "../field-error.ts"
 import { invalid } from "../field-error.ts"
 
-/** No part of the path climbs. */
+/** Rejects ".." as a path segment. */
 export const noBacksteps = (path: string, value: string): FieldError[] =>
   value.split("/").includes("..") ? [invalid(path, value, "must not contain '..'")] : []
 
-/** A relative path that stays below where it starts. */
+/** Requires a relative path without "..". */
 export const descending = (path: string, value: string): FieldError[] => [
   ...(value.startsWith("/") ? [invalid(path, value, "must be a relative path")] : []),
   ...noBacksteps(path, value),
 ]
 
-/** Names that begin with two dots belong to the kubelet, which changes volumes through them. */
+/** Names that start with two dots are reserved for the kubelet, which uses them to update volumes. */
 export function notReserved(path: string, value: string): FieldError[] {
   const errors = descending(path, value)
   if (value.startsWith("..") && !value.startsWith("../") && value !== "..")
@@ -19,7 +19,7 @@ export function notReserved(path: string, value: string): FieldError[] {
   return errors
 }
 
-/** Permission bits of a file. */
+/** Validates a file's permission bits. */
 export const fileMode = (path: string, mode: number | undefined): FieldError[] =>
   mode !== undefined && (mode > 0o777 || mode < 0)
     ? [invalid(path, mode, "must be a number between 0 and 0777 (octal), both inclusive")]

@@ -34,7 +34,7 @@ const tests = [
   "TestPodLevelResourceRequests",
 ]
 
-/** Options of Go's function that nothing here asks for. */
+/** The options of upstream's function. Rows that use options without an equivalent here are skipped. */
 const optionsOf = ({ options, opts }: Row): Options => options ?? opts ?? {}
 const asked = (row: Row): boolean => {
   const {
@@ -81,7 +81,7 @@ describeTable("pod-resources", (cases: readonly Case[]) => {
     .map(({ id, case: title = "", value }) => ({ id, title, row: value as unknown as Row }))
     .filter(({ row }) => asked(row))
 
-  test("there are rows of whole Pods' requests", () => expect(rows.length).toBeGreaterThan(15))
+  test("the table has rows for Pod requests", () => expect(rows.length).toBeGreaterThan(15))
 
   test.each(rows)("$id $title", ({ row }) => {
     const { UseStatusResources, SkipPodLevelResources, NonMissingContainerRequests } = optionsOf(row)

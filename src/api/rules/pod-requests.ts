@@ -2,10 +2,10 @@ import { milliValue, wholeValue } from "../../base/quantity.ts"
 import { isSidecar, type Container, type ContainerStatus, type Pod } from "../kinds/core/pod/types.ts"
 import { isHugePages, type ResourceList } from "./resources.ts"
 
-/** Amounts by resource: CPU in thousandths, everything else in whole units. */
+/** Amounts by resource: CPU in millicores, everything else in whole units. */
 export type Amounts = Readonly<Record<string, number>>
 
-/** Read as the scheduler counts: rounded up. */
+/** Parses quantities as the scheduler does, rounding up. */
 export function amountsOf(list: ResourceList = {}): Amounts {
   const amounts: Record<string, number> = {}
   for (const name in list) amounts[name] = amountOf(name, list[name] as string | number)
@@ -16,17 +16,17 @@ const amountOf = (name: string, amount: string | number): number =>
   name === "cpu" ? milliValue(amount) : wholeValue(amount)
 
 export interface RequestOptions {
-  /** What a container that asks for nothing counts for. */
+  /** The amounts to assume for requests that a container does not set. */
   readonly assumed?: Amounts
-  /** Whether requests of the Pod as a whole count; they do by default. */
+  /** Whether Pod-level requests count. Defaults to true. */
   readonly podLevel?: boolean
-  /** Whether what was allocated counts too, as it does for Pods on nodes while they are resized. */
+  /** Whether allocated resources count too, as they do for scheduled Pods during a resize. */
   readonly allocated?: boolean
 }
 
 /**
- * What all of a Pod needs together: its running containers, or more where an init container needs more for a while, or what the Pod asks
- * for as a whole; and its overhead. Upstream: component-helpers' resource.PodRequests.
+ * A Pod's effective requests: the sum of its containers, or the peak during initialization if that is higher, or its
+ * Pod-level requests, plus its overhead. Upstream: component-helpers' resource.PodRequests.
  */
 export function podRequests(
   { spec, status }: Pod,
@@ -34,7 +34,7 @@ export function podRequests(
 ): Amounts {
   const infeasible = allocated && isResizeInfeasible(status)
   const statuses = allocated ? [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])] : []
-  // What the Pod asks for as a whole needs no guess for its containers.
+  // Resources with a Pod-level request need no assumed amount.
   const missing = Object.fromEntries(
     Object.entries(assumed).filter(([name]) => !podLevel || spec.resources?.requests?.[name] === undefined),
   )
@@ -76,7 +76,10 @@ function isResizeInfeasible(status: Pod["status"]): boolean {
   return status?.conditions?.some(({ type, reason }) => type === "PodResizePending" && reason === "Infeasible") ?? false
 }
 
-/** While a container is resized, the larger of what it wants, has and was given; what can never be given does not count. */
+/**
+ * During a resize, the maximum of a container's desired, actual and allocated requests. An infeasible desired amount is
+ * ignored.
+ */
 function resized(
   container: Container,
   { resources, allocatedResources }: ContainerStatus,
@@ -104,7 +107,7 @@ export function plus(a: Amounts, b: Amounts): Record<string, number> {
   return sum
 }
 
-/** Names that come to nothing are left out. */
+/** Resources that reach zero are omitted. */
 export function minus(a: Amounts, b: Amounts): Record<string, number> {
   const rest: Record<string, number> = { ...a }
   for (const name in b) {

@@ -3,7 +3,9 @@ import { total } from "../kinds/core/pod/defaults.ts"
 import type { PodSpec } from "../kinds/core/pod/types.ts"
 import { isHugePages, type ResourceList } from "./resources.ts"
 
-/** The containers' sum, unless the Pod says it for all of them; and its overhead, which raises limits that there are. */
+/**
+ * The Pod-level amounts, or else the containers' sum, plus the overhead. Overhead is added only to limits that are set.
+ */
 export function podTotal(spec: PodSpec, what: "requests" | "limits"): ResourceList {
   const whole = Object.fromEntries(
     Object.entries(spec.resources?.[what] ?? {}).filter(

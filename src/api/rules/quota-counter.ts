@@ -2,10 +2,10 @@ import type { Quantity } from "../../base/quantity.ts"
 import type { Instant } from "../../base/instant.ts"
 import type { ApiObject } from "../meta.ts"
 
-/** Amounts by the names that quotas have for them. */
+/** Amounts by quota resource name. */
 export type Usage = Readonly<Record<string, Quantity>>
 
-/** Which objects a quota is about, as it says it itself. */
+/** A scope that restricts which objects a quota applies to. */
 export interface Scope {
   readonly scopeName: string
   readonly operator: string
@@ -14,18 +14,18 @@ export interface Scope {
 
 /** How quotas count the objects of one resource. */
 export interface Counter {
-  /** Whether an amount of that name is about these objects. */
+  /** Whether this quota resource name applies to these objects. */
   counts(name: string): boolean
   usage(object: ApiObject, now: Instant): Usage
-  /** Without it no scope holds any of these objects. */
+  /** Whether an object is in a scope. Without this method, it is in none. */
   isIn?(scope: Scope, object: ApiObject): boolean
-  /** What an object must say before it can be counted. */
+  /** Describes the fields that an object must set before it can be counted, if any are missing. */
   missing?(object: ApiObject, names: readonly string[]): string | undefined
-  /** The subresources by whose updates an object may come to use more. */
+  /** The subresources whose updates can increase an object's usage. */
   readonly growsBy: readonly string[]
 }
 
-/** Whether a scope that names classes takes an object of those classes. */
+/** Whether a scope's operator and values match an object with these classes. */
 export function selects({ operator, values = [] }: Scope, classes: readonly string[]): boolean {
   switch (operator) {
     case "Exists":

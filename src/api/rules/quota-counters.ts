@@ -13,7 +13,7 @@ const serviceCounter: Counter = {
   usage(object) {
     const { type, ports = [], allocateLoadBalancerNodePorts } = (object as Service).spec ?? {}
     const isBalanced = type === "LoadBalancer"
-    // Who wants no node ports for a load balancer may still name some.
+    // A load balancer without automatic node ports may still specify some.
     const nodePorts =
       isBalanced && allocateLoadBalancerNodePorts === false ? ports.filter(({ nodePort }) => nodePort) : ports
     return {
@@ -62,14 +62,14 @@ const claimCounter: Counter = {
   growsBy: [""],
 }
 
-/** What it asks for, or more where it has more. */
+/** The requested storage, or the allocated storage if that is larger. */
 function storageOf({ spec, status }: Claim): Quantity | undefined {
   const asked = parseQuantity(spec?.resources?.requests?.["storage"] ?? "")
   const allocated = parseQuantity(status?.allocatedResources?.["storage"] ?? "")
   return asked && allocated && compareQuantity(allocated, asked) > 0 ? allocated : asked
 }
 
-/** Some are known by their bare names, too, from before there was a form for all. */
+/** Resources that can also be limited by their bare names, which predate the `count/` syntax. */
 const countedBare = ["configmaps", "secrets", "replicationcontrollers", "resourcequotas"]
 
 const plainCounter = (resource: string): Counter => ({
@@ -78,7 +78,10 @@ const plainCounter = (resource: string): Counter => ({
   growsBy: [],
 })
 
-/** Those that are only counted. Upstream these are all; here those that some controller watches anyway. */
+/**
+ * Resources with only an object count. Upstream counts every resource, but here only those that a controller already
+ * watches.
+ */
 const plain = [
   ...countedBare,
   "serviceaccounts",
@@ -101,5 +104,5 @@ export const quotaCounters: ReadonlyMap<string, Counter> = new Map<string, Count
 export const counterOf = (group: string, plural: string): Counter | undefined =>
   quotaCounters.get(group ? `${plural}.${group}` : plural)
 
-/** Whether somebody knows how much of that there is. */
+/** Whether usage of this quota resource is tracked. */
 export const isCounted = (name: string): boolean => [...quotaCounters.values()].some((counter) => counter.counts(name))

@@ -11,7 +11,7 @@ const compute = ["cpu", "memory", "ephemeral-storage"]
 const names = ["count/pods", "pods", ...compute.flatMap((name) => [name, `requests.${name}`, `limits.${name}`])]
 const requests = "requests."
 
-/** Pods count while they run or may; `count/pods` means all that there are. Upstream: pkg/quota/v1/evaluator/core/pods.go. */
+/** Only non-terminal Pods are charged, but `count/pods` includes all. Upstream: pkg/quota/v1/evaluator/core/pods.go. */
 export const podCounter: Counter = {
   counts: (name) =>
     names.includes(name) ||
@@ -34,7 +34,7 @@ export const podCounter: Counter = {
   growsBy: ["resize"],
 }
 
-/** Not those that have ended, nor those that are to go and whose node does not let them for long. */
+/** Finished Pods are not charged, nor are terminating Pods that are past their grace period. */
 function isCharged({ metadata, status }: Pod, now: Instant): boolean {
   if (status?.phase === "Failed" || status?.phase === "Succeeded") return false
   const { deletionTimestamp, deletionGracePeriodSeconds: grace } = metadata
@@ -79,7 +79,7 @@ function isIn(scope: Scope, { spec }: Pod): boolean {
   }
 }
 
-/** Whether its affinities are to Pods of other namespaces. */
+/** Whether a Pod's affinity terms refer to other namespaces. */
 const looksElsewhere = ({ affinity }: Pod["spec"]): boolean =>
   [affinity?.podAffinity, affinity?.podAntiAffinity]
     .flatMap((each) => [
@@ -88,7 +88,7 @@ const looksElsewhere = ({ affinity }: Pod["spec"]): boolean =>
     ])
     .some(({ namespaces, namespaceSelector }) => Boolean(namespaces?.length) || namespaceSelector !== undefined)
 
-/** Where CPU or memory is limited, each container must say its part, or the Pod for all of them. */
+/** If CPU or memory has a quota, every container must specify it, unless the Pod sets Pod-level resources. */
 function whatIsMissing({ spec }: Pod, limited: readonly string[]): string | undefined {
   if (Object.keys({ ...spec.resources?.requests, ...spec.resources?.limits }).length > 0) return undefined
   const containers = [...(spec.containers ?? []), ...(spec.initContainers ?? [])]

@@ -15,10 +15,10 @@ import type { Counter, Scope, Usage } from "./quota-counter.ts"
 import { quotaCounters } from "./quota-counters.ts"
 import type { ResourceList } from "./resources.ts"
 
-/** What a namespace may use altogether. */
+/** A ResourceQuota: the limits on a namespace's total usage. */
 export type Quota = Served<IResourceQuota>
 
-/** An object that is written, and what it was before where it was there. */
+/** An object being written, and its previous version if it has one. */
 export interface Charged {
   readonly object: ApiObject
   readonly old: ApiObject | undefined
@@ -26,8 +26,9 @@ export interface Charged {
 }
 
 /**
- * What a quota says is used once an object is written, or why it may not be; undefined where the quota does not care. What it says of itself
- * in its status holds: what its controller has not seen yet limits nobody. Upstream: the admission plugin's CheckRequest.
+ * A quota's usage after a write, or an error if the write is not allowed. Undefined if the quota is unaffected. The
+ * limits come from the status, so a spec that the controller has not yet seen has no effect. Upstream: the admission
+ * plugin's CheckRequest.
  */
 export function charge(
   quota: Quota,
@@ -59,7 +60,7 @@ export function charge(
   return refusal(`exceeded quota: ${name}, requested: ${said(asked)}, used: ${said(used)}, limited: ${said(hard)}`)
 }
 
-/** What all objects that a quota is about use together. Upstream: CalculateUsage. */
+/** The total usage of all objects that a quota applies to. Upstream: CalculateUsage. */
 export function usedOf(
   quota: Quota,
   objectsOf: (counter: Counter) => readonly ApiObject[],
@@ -78,13 +79,13 @@ export function usedOf(
   return written(used)
 }
 
-/** Whether two lists say the same, however they write it. */
+/** Whether two lists have equal quantities, whatever their notation. */
 export const sameAmounts = (a: ResourceList = {}, b: ResourceList = {}): boolean =>
   Object.keys({ ...a, ...b }).every(
     (name) => a[name] !== undefined && b[name] !== undefined && compareQuantity(a[name], b[name]) === 0,
   )
 
-/** The names of amounts that are about a counter's objects, in order. */
+/** The sorted quota resource names that apply to a counter's objects. */
 export const limitedBy = (hard: ResourceList, counter: Counter): readonly string[] =>
   Object.keys(hard)
     .filter((name) => counter.counts(name))

@@ -26,13 +26,13 @@ const standard = new Set([
   "requests.storage",
 ])
 
-/** How much of a resource is said there; names are anybody's. */
+/** The amount of a resource. Only own properties count, because resource names are user input. */
 export const amountOf = (list: ResourceList, name: string): ResourceList[string] | undefined =>
   Object.hasOwn(list, name) ? list[name] : undefined
 
-/** In Kubernetes' own name space: without a domain, or under kubernetes.io. */
+/** Whether a resource name is native to Kubernetes: without a domain, or under kubernetes.io. */
 const isNativeResource = (name: string): boolean => !name.includes("/") || name.includes("kubernetes.io/")
-/** What a quota may count under its own name. */
+/** Whether a name is a standard quota resource. */
 export const isQuotaResource = (name: string): boolean =>
   (standard.has(name) && name !== "storage") || isHugePages(name) || name.startsWith("requests.hugepages-")
 export const isHugePages = (name: string): boolean => name.startsWith("hugepages-")
@@ -42,7 +42,7 @@ export const isExtendedResource = (name: string): boolean =>
 const isWholeResource = (name: string): boolean => counted.includes(name) || isExtendedResource(name)
 const isStandardContainerResource = (name: string): boolean => compute.includes(name) || isHugePages(name)
 
-/** A resource's name anywhere. Upstream: core validation's validateResourceName. */
+/** Validates any resource name. Upstream: core validation's validateResourceName. */
 export function resourceName(name: string, path: string): FieldError[] {
   const errors = malformed(path, name, isQualifiedName)
   if (
@@ -56,7 +56,7 @@ export function resourceName(name: string, path: string): FieldError[] {
   return [invalid(path, name, "must be a standard resource type or fully qualified")]
 }
 
-/** A resource that a container may ask for. */
+/** Validates the name of a resource that a container requests. */
 export function containerResourceName(name: string, path: string): FieldError[] {
   const errors = resourceName(name, path)
   if (!name.includes("/")) {
@@ -69,7 +69,7 @@ export function containerResourceName(name: string, path: string): FieldError[] 
     : [...errors, invalid(path, name, "doesn't follow extended resource name standard")]
 }
 
-/** An amount is not negative, and whole for what is counted. */
+/** An amount must not be negative, and must be an integer for countable resources. */
 export function resourceAmount(name: string, amount: string | number, path: string): FieldError[] {
   const errors = amountNotNegative(amount, path)
   return isWholeResource(name) && milliValue(amount) % 1000 !== 0

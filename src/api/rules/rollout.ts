@@ -4,7 +4,7 @@ import type { FieldError } from "../field-error.ts"
 import { invalid, malformed, notNegative } from "../field-error.ts"
 import { isPercent } from "../names.ts"
 
-/** A count or a percentage, neither of them negative. */
+/** Validates a non-negative count or percentage. */
 export const countOrPercent = (path: string, value: IntOrString): FieldError[] =>
   typeof value === "string" ? malformed(path, value, isPercent) : notNegative(path, value)
 
@@ -15,7 +15,10 @@ export const isZero = (value: IntOrString): boolean => (percentOf(value) ?? valu
 
 type Counts = Readonly<Record<string, unknown>>
 
-/** Counters of a status: none negative, some at most `replicas`, and available ones ready. */
+/**
+ * Validates status counters: none is negative, the `bounded` ones are at most `replicas`, and available replicas do not
+ * exceed ready ones.
+ */
 export function statusCounts(status: Counts, fields: readonly string[], bounded: readonly string[]): FieldError[] {
   const count = (field: string): number => (typeof status[field] === "number" ? status[field] : 0)
   const errors = fields.flatMap((field) => notNegative(`status.${field}`, count(field)))
@@ -28,7 +31,7 @@ export function statusCounts(status: Counts, fields: readonly string[], bounded:
   return errors
 }
 
-/** Hash collisions are counted up for ever. */
+/** The hash collision count can never decrease. */
 export const collisionErrors = (now: number | undefined, before: number | undefined): FieldError[] =>
   before !== undefined && (now ?? 0) < before
     ? [invalid("status.collisionCount", now ?? 0, "cannot be decremented")]

@@ -28,7 +28,7 @@ export function validateSelector(selector: SelectorLike | undefined, path: strin
   return [...validateLabels(selector.matchLabels, `${path}.matchLabels`), ...expressions]
 }
 
-/** An expression on a node's labels, which knows Gt and Lt too; `values` may be left unchecked (preferred terms). */
+/** Validates a node selector expression, which also allows Gt and Lt. Preferred terms skip the check of `values`. */
 export function validateNodeExpression(expression: Expression, path: string, checkValues: boolean): FieldError[] {
   return [
     ...operatorErrors(expression, path, true),

@@ -16,7 +16,7 @@ const signature = base64Url("simulated, not signed")
 
 export const encodeToken = (claims: JsonObject): string => `${header}.${base64Url(JSON.stringify(claims))}.${signature}`
 
-/** The claims of a token that `encodeToken` made; undefined for any other text. */
+/** The claims of a token from `encodeToken`, or undefined for any other text. */
 export function decodeToken(token: string): JsonObject | undefined {
   const [, payload = "", signed, ...more] = token.split(".")
   if (signed !== signature || more.length > 0) return undefined

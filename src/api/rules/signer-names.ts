@@ -6,7 +6,7 @@ import { isLabel, isSubdomain, type Format } from "../names.ts"
 const domainMax = 253
 const nameMax = domainMax + 1 + domainMax + 63 + 1
 
-/** Who signs certificates: a domain and a name in it, "example.com/signer". Upstream: core validation's ValidateSignerName. */
+/** Validates a signer name such as "example.com/signer". Upstream: core validation's ValidateSignerName. */
 export function signerNameErrors(name: string, at: string): FieldError[] {
   if (!name) return [required(at)]
   const [domain = "", path = "", ...more] = name.split("/")
@@ -23,7 +23,7 @@ export function signerNameErrors(name: string, at: string): FieldError[] {
   ]
 }
 
-/** What is wrong with the first part that is. */
+/** The errors of the first invalid dot-separated part. */
 function partErrors(text: string, format: Format, at: string): FieldError[] {
   const wrong = text.split(".").find((part) => format(part).length > 0)
   return wrong === undefined

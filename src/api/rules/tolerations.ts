@@ -1,8 +1,9 @@
 import type { ITaint, IToleration } from "kubernetes-models/v1"
 
 /**
- * Whether one toleration covers one taint: an empty effect covers all effects, an empty key with Exists all keys. `comparing` lets the
- * operators Gt and Lt count, which are behind a gate that is off in 1.36. Upstream: core/v1's Toleration.ToleratesTaint.
+ * Whether a toleration matches a taint. An empty effect matches all effects, and an empty key with Exists matches all
+ * keys. `comparing` enables the Gt and Lt operators, whose feature gate is off in 1.36. Upstream: core/v1's
+ * Toleration.ToleratesTaint.
  */
 export function tolerates(
   { key = "", operator = "Equal", value = "", effect }: IToleration,
@@ -24,7 +25,7 @@ export function tolerates(
   }
 }
 
-/** Whole numbers only, without leading zeros; a taint's value is on the left. */
+/** Compares integers without leading zeros. The taint's value is the left operand. */
 function compares(operator: "Gt" | "Lt", taint: string, toleration: string): boolean {
   if (!wholeNumber.test(taint) || !wholeNumber.test(toleration)) return false
   return operator === "Gt" ? BigInt(taint) > BigInt(toleration) : BigInt(taint) < BigInt(toleration)
@@ -45,5 +46,5 @@ export function untoleratedTaint(
   )
 }
 
-/** What keeps new Pods away from a node. */
+/** The taint effects that keep new Pods off a node. */
 export const repelling: readonly string[] = ["NoSchedule", "NoExecute"]

@@ -5,7 +5,7 @@ import type { Pod, Volume as PodVolume } from "../kinds/core/pod/types.ts"
 import type { ApiObject } from "../meta.ts"
 import { fromObject, matches, type SelectorObject } from "../selectors.ts"
 
-/** A claim on storage, as far as it matters which volume it gets. */
+/** The fields of a PersistentVolumeClaim that volume matching reads. */
 export interface Claim extends ApiObject {
   readonly spec?: {
     readonly accessModes?: readonly string[]
@@ -25,7 +25,7 @@ export interface Claim extends ApiObject {
   }
 }
 
-/** Storage that there is, and whose it is. */
+/** The fields of a PersistentVolume that matching and mounting read. */
 export interface Volume extends ApiObject {
   readonly spec?: {
     readonly accessModes?: readonly string[]
@@ -85,15 +85,16 @@ export const claimsOf = ({ spec }: Pod): readonly string[] =>
     persistentVolumeClaim ? [persistentVolumeClaim.claimName] : [],
   )
 
-/** What classes name whose volumes are made by hand. */
+/** The provisioner of classes whose volumes are created manually. */
 export const noProvisioner = "kubernetes.io/no-provisioner"
 
-/** Whether its volume is chosen when a Pod that uses it has found its node. */
+/** Whether a class delays binding until a Pod that uses the claim is scheduled. */
 export const waitsForConsumer = (own: StorageClass | undefined): boolean =>
   own?.volumeBindingMode === "WaitForFirstConsumer"
 
 /**
- * The volume that a claim names or was promised, or of those that are free and will do the one with the fewest access modes, then the smallest.
+ * The volume that a claim names or that is pre-bound to it. Otherwise, the free matching volume with the fewest access
+ * modes, then the smallest.
  * Upstream: syncUnboundClaim and FindMatchingVolume.
  */
 export function volumeFor(claim: Claim, volumes: readonly Volume[]): Volume | undefined {
@@ -103,7 +104,7 @@ export function volumeFor(claim: Claim, volumes: readonly Volume[]): Volume | un
     return open.find(
       (volume) => volume.metadata.name === volumeName && (volume.spec?.claimRef || !whyUnfit(claim, volume)),
     )
-  // A promise holds whatever the class.
+  // A pre-bound volume matches whatever its class is.
   const promised = open.find(
     (volume) =>
       volume.spec?.claimRef &&
@@ -128,13 +129,13 @@ export function volumeFor(claim: Claim, volumes: readonly Volume[]): Volume | un
   )
 }
 
-/** Whether a volume is promised to this claim, or to nobody. */
+/** Whether a volume is unclaimed or pre-bound to this claim. */
 export function isFor({ metadata: { name, namespace, uid } }: Claim, { spec }: Volume): boolean {
   const { claimRef } = spec ?? {}
   return !claimRef || (claimRef.name === name && claimRef.namespace === namespace && (claimRef.uid ?? uid) === uid)
 }
 
-/** Why a volume will not do for a claim, in upstream's words; undefined where it will. */
+/** Why a volume does not satisfy a claim, in upstream's wording, or undefined. */
 export function whyUnfit(
   { spec: { accessModes = [], resources, storageClassName = "", volumeMode = "Filesystem" } = {} }: Claim,
   volume: Volume,
@@ -148,7 +149,7 @@ export function whyUnfit(
 const sizeOf = ({ spec }: Volume): string => spec?.capacity?.storage ?? "0"
 const classOf = ({ spec }: Volume): string => spec?.storageClassName ?? ""
 
-/** The volume with its claim written on it, by whoever has chosen it. */
+/** Returns the volume with its claimRef set to the claim. */
 export function promisedTo(
   volume: Volume,
   { metadata: { namespace = "", name, uid = "", resourceVersion = "" } }: Claim,

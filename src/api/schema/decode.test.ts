@@ -9,7 +9,7 @@ const container = (more: { readonly [field: string]: Json } = {}): Json => ({
 })
 const into = "json: cannot unmarshal"
 
-/** What a 1.36 server answered to each body, after "… in version "v1" cannot be handled as a …: ". */
+/** A 1.36 server's error for each body, after "… in version "v1" cannot be handled as a …: ". */
 const refused: readonly (readonly [definition: string, body: Json, message: string])[] = [
   [
     "v1/Pod",
@@ -82,7 +82,7 @@ const refused: readonly (readonly [definition: string, body: Json, message: stri
   ["v1/Secret", { data: { a: 5 } }, `${into} number into Go struct field Secret.data of type []uint8`],
   ["v1/ConfigMap", { data: { a: true } }, `${into} bool into Go struct field ConfigMap.data of type string`],
   ["v1/ConfigMap", { metadata: [] }, `${into} array into Go struct field ConfigMap.metadata of type v1.ObjectMeta`],
-  // A value that its own type refuses comes before any wrong type, wherever it stands.
+  // An error from a type's own decoder takes precedence over any type mismatch, wherever it occurs.
   [
     "apps/v1/Deployment",
     { spec: { replicas: "3", strategy: { rollingUpdate: { maxSurge: true } } } },
@@ -100,11 +100,11 @@ const refused: readonly (readonly [definition: string, body: Json, message: stri
   ],
 ]
 
-test("a value of the wrong type is refused in the server's words", () => {
+test("a value of the wrong type is rejected with the server's message", () => {
   for (const [definition, body, error] of refused) expect(decodeObject(definition, body)).toEqual({ ok: false, error })
 })
 
-test("unknown fields are named by their exact paths and dropped", () => {
+test("unknown fields are reported by their exact paths and dropped", () => {
   const decoded = decodeObject("v1/Pod", {
     ...(pod({ foo: 1, containers: [{ name: "a", image: "b", bar: 2 }] }) as object),
     extra: 1,
@@ -122,7 +122,7 @@ test("unknown fields are named by their exact paths and dropped", () => {
   })
 })
 
-test("an object comes out in normal form, and the body stays as it was", () => {
+test("decoding normalizes an object without modifying the body", () => {
   const body = Object.freeze({
     apiVersion: "v1",
     kind: "ConfigMap",
@@ -152,7 +152,7 @@ test("an object comes out in normal form, and the body stays as it was", () => {
   }
 })
 
-test("every definition can be read", () => {
+test("every definition can be parsed", () => {
   const ids = definitionIds()
   expect(ids.length).toBeGreaterThan(400)
   for (const id of ids) expect(definitionOf(id).id).toBe(id)

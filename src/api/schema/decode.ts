@@ -10,16 +10,16 @@ import { definitionAt, definitionOf } from "./definition.ts"
 import type { Definition, FieldType } from "./definition.ts"
 import { DecodeError, isBase64, timeText } from "./scalars.ts"
 
-/** A body as the server takes it in: a draft in normal form, and the paths of fields that no type has. */
+/** A decoded body: a normalized draft, and the paths of unknown fields. */
 export interface Decoded {
   readonly value: ApiObject
   readonly unknownFields: readonly string[]
 }
 
 /**
- * Reads a body as `definition` ("v1/Pod"): drops unknown fields, nulls and what says nothing, writes amounts and times in their canonical form,
- * and fills in what is always written. The error is Go's of decoding into the type, without "Pod in version … as a Pod: ".
- * The input is not changed.
+ * Decodes a body as `definition` ("v1/Pod"). It drops unknown fields, nulls and empty values, canonicalizes quantities
+ * and times, and adds the fields that are always serialized. Errors are those of Go's decoder, without the prefix "Pod
+ * in version … as a Pod: ". The input is not modified.
  */
 export function decodeObject(definition: string, body: Json): Result<Decoded> {
   const decoder = new Decoder()
@@ -35,22 +35,22 @@ export function decodeObject(definition: string, body: Json): Result<Decoded> {
 
 export const unknownField = (path: string): string => `unknown field ${JSON.stringify(path)}`
 
-/** The message of a strict request (`fieldValidation=Strict`) that brought fields that stand twice, or unknown ones. */
+/** The error message for duplicate or unknown fields under `fieldValidation=Strict`. */
 export const strictError = (twice: readonly string[], unknownFields: readonly string[]): string =>
   `strict decoding error: ${[...twice, ...unknownFields.map(unknownField)].join(", ")}`
 
-/** What the field of a definition holds where nothing was said: `{}` with what is always written in it; undefined where it then stays away. */
+/** The value of an unset field: its zero value if it is always serialized, and otherwise undefined. */
 export function emptyField(definition: string, name: string): unknown {
   const field = definitionOf(definition).fields.get(name)
   return field?.writing === "always" ? zero(field.type) : undefined
 }
 
-/** A field, an item of a list or an entry of a map, and what it lies in. Its paths are written out only for who has to complain. */
+/** The location of a field, list item or map entry. Its paths are built only when an error needs them. */
 class Place {
   readonly within: Place | undefined
   readonly is: "field" | "item" | "entry"
   readonly name: string | number
-  /** The type that has the field; of an item or entry, that has the field in which it lies. */
+  /** The struct that has the field. For an item or entry, the struct that has the enclosing field. */
   readonly struct: string
 
   constructor(within: Place | undefined, is: Place["is"], name: string | number, struct: string) {
@@ -60,13 +60,13 @@ class Place {
     this.struct = struct
   }
 
-  /** Go's path: fields alone. */
+  /** The path as Go reports it, with field names only. */
   get path(): string {
     const before = this.within?.path ?? ""
     return this.is === "field" ? joined(before, this.name) : before
   }
 
-  /** The exact one: indexes and keys, too. */
+  /** The exact path, with indexes and keys. */
   get exact(): string {
     const before = this.within?.exact ?? ""
     return this.is === "item" ? `${before}[${this.name}]` : joined(before, this.name)
@@ -97,7 +97,7 @@ class Decoder {
   #field(name: string, item: Json, definition: Definition, within: Place, draft: Draft): void {
     const field = definition.fields.get(name)
     const isPlain = field !== undefined && isTextOrFlag(item, field.type)
-    // Most fields are as they should be: nobody need know where these stand.
+    // Fast path: a valid string or boolean needs no location.
     const at = isPlain ? root : new Place(within, "field", name, definition.name)
     if (!field) this.unknownFields.push(at.exact)
     else if (item !== null) {
@@ -134,7 +134,7 @@ class Decoder {
     return map
   }
 
-  // An item that is null is there all the same, with nothing in it.
+  // A null item is kept, as its zero value.
   #item(value: Json, type: FieldType, at: Place): unknown {
     return value === null && type.is !== "any" && type.is !== "ref" ? zero(type) : this.#value(value, type, at)
   }
@@ -203,7 +203,7 @@ function nestedSchema(name: string, item: Json, definition: Definition): Draft |
   return decoder.mismatch === undefined ? schema : undefined
 }
 
-/** Whether it is a text where one is wanted, or a flag: then it is taken as it is. */
+/** Whether the value is a string or boolean of the expected type, which needs no conversion. */
 const isTextOrFlag = (value: Json, { is }: FieldType): boolean =>
   typeof value === "string" ? is === "string" : typeof value === "boolean" && is === "bool"
 
@@ -264,7 +264,7 @@ function saysNothing(value: unknown): boolean {
   return Array.isArray(value) ? value.length === 0 : Object.keys(value).length === 0
 }
 
-/** What stands where nothing was given; undefined for lists and the like, which then stay away. */
+/** The zero value of a type. Undefined for lists and similar types, which are then omitted. */
 function zero(type: FieldType): unknown {
   switch (type.is) {
     case "ref":

@@ -3,24 +3,28 @@ import type { PatchField, PatchSchema } from "../patch/patch-schema.ts"
 import { definitions as text } from "./definitions.ts"
 
 /**
- * One type of the API: a kind, or a part of one. The generated text holds one a line: its name, then its fields as
- * `[!][=~?]name:type[facts]`, where "!" is required; the sign says how it is written (see {@link FieldDefinition}); `[` is a list,
- * `{` a map, `@n` a reference to the n-th definition (base 36); `*key` a list that merges, "!" one that is replaced, `^` retainKeys.
+ * One API type: a kind, or a part of one. The generated text has one per line: its name, then its fields as
+ * `[!][=~?]name:type[merge]`. A leading "!" means required, and the next character says when the field is serialized
+ * (see {@link FieldDefinition}). In the type, `[` is a list, `{` a map and `@n` a reference to the n-th definition
+ * (base 36). In the merge settings, `*key` is a list that merges, "!" one that is replaced, and `^` retainKeys.
  */
 export interface Definition {
   /** "v1/Pod", "apps/v1/DeploymentSpec", "meta/v1/ObjectMeta" */
   readonly id: string
-  /** The last part: Go's name of the type, which messages use. */
+  /** The last segment of the id: the Go type name, which error messages use. */
   readonly name: string
   readonly fields: ReadonlyMap<string, FieldDefinition>
-  /** The fields that are written also without a value. */
+  /** The fields that are serialized even when unset. */
   readonly always: readonly FieldDefinition[]
 }
 
 export interface FieldDefinition {
   readonly name: string
   readonly required: boolean
-  /** always: also without a value, as "", 0, false or {}; said: unless it says nothing (empty, zero, false); given: as it was given. */
+  /**
+   * When the field is serialized. always: even if unset, as "", 0, false or {}; said: unless it is empty, zero or false
+   * (Go's omitempty); given: whenever it was set.
+   */
   readonly writing: "always" | "said" | "given"
   readonly type: FieldType
   readonly merge?: { readonly strategy: "merge" | "replace" | ""; readonly key: string; readonly retainKeys: boolean }
@@ -31,7 +35,7 @@ export type FieldType =
   | { readonly is: "list" | "map"; readonly of: FieldType }
   | { readonly is: "ref"; readonly number: number }
 
-/** Of these, "any" is any JSON value, and bytes are base64. */
+/** "any" is any JSON value, and "bytes" is base64. */
 export type Scalar =
   | "string"
   | "bool"
@@ -64,7 +68,7 @@ const lines = text.split("\n")
 const idOf = (line: string): string => line.split(" ", 1)[0] as string
 const numbers = new Map(lines.map((line, i) => [idOf(line), i]))
 
-// Read on first use: few worlds touch all of the API.
+// Parsed on first use, because few worlds use the whole API.
 const read: (Definition | undefined)[] = []
 
 export const isDefined = (id: string): boolean => numbers.has(id)
@@ -79,7 +83,7 @@ export function definitionAt(number: number): Definition {
   return (read[number] ??= parse(lines[number] as string))
 }
 
-/** All definitions, for who lists them. */
+/** The ids of all definitions. */
 export function definitionIds(): string[] {
   return [...numbers.keys()]
 }
@@ -113,7 +117,7 @@ function parseField(text: string): FieldDefinition {
   }
 }
 
-/** What strategic merge patches need to know of a definition. */
+/** The strategic merge patch schema of a definition. */
 export function patchSchemaOf(definition: Definition): PatchSchema {
   return {
     name: definition.name,
@@ -136,6 +140,6 @@ function patchField(type: FieldType, merge?: FieldDefinition["merge"]): PatchFie
 function innerSchema(type: FieldType): PatchSchema {
   if (type.is === "ref") return patchSchemaOf(definitionAt(type.number))
   if (type.is === "list") return innerSchema(type.of)
-  // The keys of a map are its fields, all alike; so are those of any JSON.
+  // Every key of a map is a field of the same type, and so is every key of untyped JSON.
   return { name: type.is, field: () => (type.is === "map" ? patchField(type.of) : patchField({ is: "any" })) }
 }

@@ -1,10 +1,10 @@
 import { goQuote } from "../go-text.ts"
 import { formatMicroTime, formatTime, parseInstant } from "../../base/instant.ts"
 
-/** A value that its own type cannot read; it ends decoding at once. */
+/** An error from a type's own decoder. It stops decoding immediately. */
 export class DecodeError extends Error {}
 
-// The parts of Go's layouts, in the order in which a time is read.
+// The parts of Go's time layouts, in parsing order.
 const parts: readonly (readonly [layout: string, shape: RegExp])[] = [
   ["2006", /^\d{4}/],
   ["-", /^-/],
@@ -19,13 +19,17 @@ const parts: readonly (readonly [layout: string, shape: RegExp])[] = [
   ["05", /^\d\d/],
 ]
 
-// Times that are canonical as they stand, as nearly all are: components write them so. (Days that not every month has are left to the reader.)
+// Fast path for times that are already canonical, as components write them. Days after the 28th go through the full
+// parser.
 const canonical = {
   time: /^(?:1[7-9]|2[01])\d\d-(?:0[1-9]|1[0-2])-(?:0[1-9]|1\d|2[0-8])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\dZ$/,
   microTime: /^(?:1[7-9]|2[01])\d\d-(?:0[1-9]|1[0-2])-(?:0[1-9]|1\d|2[0-8])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d\.\d{6}Z$/,
 }
 
-/** A time in canonical form: UTC, in seconds or (MicroTime) microseconds, which must then be written out. Throws {@link DecodeError}. */
+/**
+ * Canonicalizes a time to UTC, in seconds or, for MicroTime, in microseconds, which the input must include. Throws
+ * {@link DecodeError}.
+ */
 export function timeText(text: string, type: "time" | "microTime"): string {
   if (canonical[type].test(text)) return text
   const micro = type === "microTime"
@@ -67,7 +71,9 @@ function rangeOf(text: string): string {
   return day < 1 || day > 28 ? "day" : "time"
 }
 
-/** Gives `text` back if it is base64 (line breaks are ignored, as Go does); throws {@link DecodeError}. */
+/**
+ * Returns `text` without line breaks, which Go ignores, if it is valid base64. Otherwise throws {@link DecodeError}.
+ */
 export function isBase64(text: string): string {
   const plain = text.replace(/[\r\n]/g, "")
   const body = plain.replace(/={0,2}$/, "")
@@ -78,12 +84,12 @@ export function isBase64(text: string): string {
   return plain
 }
 
-/** The number of bytes that a base64 text stands for. */
+/** The decoded size of a base64 text in bytes. */
 export const base64Length = (text: string): number => Math.floor((text.replace(/[^A-Za-z0-9+/]/g, "").length * 3) / 4)
 
 const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"
 
-/** UTF-8 in base64. */
+/** Encodes text as base64 of its UTF-8 bytes. */
 export function encodeBase64(text: string): string {
   const bytes = utf8(text)
   let out = ""
@@ -95,7 +101,7 @@ export function encodeBase64(text: string): string {
   return out
 }
 
-/** The text that base64 of UTF-8 stands for; bytes that are no UTF-8 become U+FFFD. */
+/** Decodes base64 as UTF-8. Invalid bytes become U+FFFD. */
 export function decodeBase64(text: string): string {
   const digits = Array.from(text.replace(/[^A-Za-z0-9+/]/g, ""), (letter) => alphabet.indexOf(letter))
   let escaped = ""

@@ -10,7 +10,7 @@ import { capacityWarnings, driverWarnings, persistentVolumeWarnings, storageClas
 import { claimWarnings } from "./volumes.ts"
 import { statefulSetWarnings, workloadWarnings } from "./workloads.ts"
 
-// What Kubernetes warns of when it accepts an object: deprecated fields and likely mistakes.
+// The warnings that Kubernetes returns for accepted objects: deprecated fields and likely mistakes.
 
 const nodeWarnings = ({ spec }: INode): string[] => [
   ...(spec?.configSource ? ["spec.configSource: the feature is removed"] : []),
@@ -28,7 +28,7 @@ function quotaWarnings({ spec }: IResourceQuota, old: unknown): string[] {
   })
 }
 
-/** Only checks that both parts are PEM, not that the key fits the certificate. */
+/** Checks only that both parts are PEM, not that the key matches the certificate. */
 function secretWarnings({ type, data = {} }: ISecret): string[] {
   if (type !== "kubernetes.io/tls") return []
   const isPem = (key: string): boolean => bytesIn(data[key] ?? "").includes("-----BEGIN ")
@@ -66,7 +66,7 @@ const bySchema: Readonly<Record<string, (object: never, old: never) => string[]>
   "v1/ServiceAccount": serviceAccountWarnings,
 }
 
-/** The texts of the Warning headers for a valid object. `old` is there for updates. */
+/** The texts of the Warning headers for a valid object. `old` is set for updates. */
 export const warningsOf = (kind: Kind, object: ApiObject, old?: ApiObject): string[] => [
   ...(kind.podSpec ? workloadWarnings(kind, object, old) : []),
   ...kind.warnings(object, old),

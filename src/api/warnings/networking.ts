@@ -46,7 +46,7 @@ export function endpointsWarnings({ metadata, subsets = [] }: IEndpoints): strin
 
 export function endpointSliceWarnings({ addressType, endpoints = [] }: IEndpointSlice, old: unknown): string[] {
   if (addressType === "FQDN") return when(!old, "spec.addressType: FQDN endpoints are deprecated")
-  // Validation leaves only IPv6 addresses more than one spelling.
+  // After validation, only IPv6 addresses can have more than one spelling.
   return (addressType === "IPv6" ? endpoints : []).flatMap(({ addresses }, i) =>
     addresses.flatMap((ip, j) => addressWarnings(`endpoints[${i}].addresses[${j}]`, ip)),
   )

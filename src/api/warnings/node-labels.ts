@@ -12,7 +12,7 @@ const deprecatedLabels: ReadonlyMap<string, string> = new Map([
   ["node-role.kubernetes.io/master", 'use "node-role.kubernetes.io/control-plane" instead'],
 ])
 
-/** Warns if a node label is deprecated. `lead` stands before the reason. */
+/** Warns if a node label is deprecated. `lead` is put before the reason. */
 export function labelWarnings(path: string, label: string, lead = ""): string[] {
   const reason = deprecatedLabels.get(label)
   return reason ? [`${path}: ${lead}${reason}`] : []

@@ -74,7 +74,7 @@ function projectedFiles({ configMap, secret, downwardAPI, serviceAccountToken }:
   return serviceAccountToken ? from([serviceAccountToken], "ServiceAccountToken") : []
 }
 
-/** Pairs of files that are the same, or of which one would have to be a directory. */
+/** Pairs of paths that are equal, or where one would have to be a directory. */
 function overlaps(files: readonly File[]): string[] {
   const directories = files.map(({ path }) => (path.endsWith("/") ? path.replace(/\/+$/, "/") : `${path}/`))
   const shown = (i: number): string =>

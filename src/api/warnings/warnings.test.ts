@@ -38,7 +38,7 @@ for (const group of ["core", "apps", "batch", "networking", "storage"])
     })
   })
 
-test("a Deployment is warned of its name, of millibytes and of a repeated port", () => {
+test("a Deployment gets warnings for its name, millibytes and a duplicate port", () => {
   const container = {
     name: "web",
     resources: { limits: { memory: "100m" } },

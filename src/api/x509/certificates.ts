@@ -187,5 +187,5 @@ export function isSignedBy(pem: string, signerKey: string): boolean {
   return data !== undefined && signature?.encoded === signatureOf(data.encoded, signerKey)
 }
 
-/** The authority that signs CertificateSigningRequests and that API servers trust. All clusters have the same. */
+/** The CA that signs CertificateSigningRequests and that API servers trust. It is the same in all clusters. */
 export const clusterAuthority = { name: [["CN", "kubernetes"]] as Name, key: "simulated cluster CA" } as const

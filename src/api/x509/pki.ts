@@ -93,7 +93,7 @@ export function reissue(
   return sign({ ...certificate, issuer }, readKey(authority.key) ?? "", now, validityMicros)
 }
 
-/** Why a certificate and a key cannot be used together, as Go's crypto/tls says it. */
+/** Why a certificate and a key cannot be used together, in the wording of Go's crypto/tls. */
 export function keyPairError({ certificate, key }: KeyPair): string | undefined {
   const read = readCertificate(certificate)
   const hasPem = (text: string): boolean => text.includes("-----BEGIN ")

@@ -1,4 +1,4 @@
-// What web servers and clients such as curl do with certificates.
+// Certificate handling for web servers and for clients such as curl.
 import { fromBase64 } from "../../base/base64.ts"
 import { instant } from "../../base/instant.ts"
 import { textAt } from "../../base/json-path.ts"
@@ -12,7 +12,7 @@ interface Authority {
   readonly key: string
 }
 
-/** The authority that clients trust without being told to. It signs for the simulated sites outside the cluster. */
+/** The CA that clients trust by default. It signs the certificates of the simulated sites outside the cluster. */
 export const publicAuthority: Authority = { name: [["CN", "Orrery Public CA"]], key: "simulated public CA" }
 
 /** A certificate for a year from `now`. Without an authority it is self-signed. */
@@ -30,7 +30,7 @@ export function certificateIn(secret: JsonObject): Result<string> {
   return error === undefined ? success(certificate) : refusal(error)
 }
 
-/** A wildcard stands for one label. The common name counts only in a certificate without alternative names. */
+/** A wildcard matches one label. The common name counts only in a certificate without alternative names. */
 export function isValidFor(pem: string, host: string): boolean {
   const { subject = [], altNames = valuesIn(subject, "CN") } = readCertificate(pem) ?? {}
   const wanted = host.toLowerCase()

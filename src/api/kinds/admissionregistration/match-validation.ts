@@ -10,18 +10,18 @@ import { isPathSegment, isQualifiedName } from "../../names.ts"
 import { validateSelector } from "../../rules/selector-rules.ts"
 import { asChecked, checkExpression, type Names } from "../../cel/check-expression.ts"
 
-// What webhooks and admission policies have in common: which requests they want to see.
+// Request matching, shared by webhooks and admission policies.
 
 export const failurePolicies = ["Fail", "Ignore"]
 export const matchPolicies = ["Equivalent", "Exact"]
 export const reinvocationPolicies = ["IfNeeded", "Never"]
 const operations = ["*", "CONNECT", "CREATE", "DELETE", "UPDATE"]
 
-/** The items of a list that stand in it before, each by its place. */
+/** A "Duplicate value" error for each item that occurs earlier in the list. */
 export const repeated = (list: readonly (string | undefined)[], at: (i: number) => string): FieldError[] =>
   list.flatMap((item, i) => (item && list.indexOf(item) < i ? [duplicate(at(i), item)] : []))
 
-/** What a webhook or policy says of the requests that it wants, filled in. */
+/** Applies the defaults of a MatchResources. */
 export function matchDefaults(match: IMatchResources | undefined): void {
   if (!match) return
   match.matchPolicy ??= "Equivalent"
@@ -75,7 +75,7 @@ export function ruleErrors(
   ]
 }
 
-/** Nothing is said twice: "pods/*" has "pods/log" in it. Upstream: validateResources. */
+/** Rejects overlapping entries: "pods/*" already covers "pods/log". Upstream: validateResources. */
 function resourcesErrors(resources: readonly string[], at: string): FieldError[] {
   const errors = resources.length ? [] : [required(at)]
   resources.forEach((name, i) => {
@@ -97,11 +97,11 @@ function resourcesErrors(resources: readonly string[], at: string): FieldError[]
 
 const conditionsMax = 64
 
-/** What expressions may name of a request. */
+/** The request variables available to expressions. */
 export const ofRequests: Names = { object: "dyn", oldObject: "dyn", request: "dyn", namespaceObject: "dyn" }
 export const authorizer: Names = { authorizer: "dyn" }
 
-/** What is wrong with an expression, and with what it gives; `wanted` as the server calls it. */
+/** Checks that an expression compiles and has one of the `expected` types, named as in the server's messages. */
 export function expressionErrors(
   field: string,
   text: string,
@@ -121,7 +121,7 @@ export function expressionErrors(
   ]
 }
 
-/** An expression that must be there. */
+/** Validates a required expression. */
 export const requiredExpression = (
   field: string,
   text: string | undefined,

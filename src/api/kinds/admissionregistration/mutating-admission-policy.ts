@@ -51,7 +51,7 @@ export const mutatingAdmissionPolicy = defineKind<Mutating>({
   },
 })
 
-/** Where a mutation says its patch, where it must not, and what the patch is. */
+/** For each patch type: the required field, the forbidden field and the expression's result type. */
 const patches = {
   JSONPatch: { own: "jsonPatch", other: "applyConfiguration", type: "list" },
   ApplyConfiguration: { own: "applyConfiguration", other: "jsonPatch", type: "Object" },

@@ -27,7 +27,7 @@ type Spec = NonNullable<Validating["spec"]> & NonNullable<Mutating["spec"]>
 
 const params: Names = { params: "dyn" }
 
-/** What expressions of a policy may name: its parameters, and its own variables. */
+/** The variables available to a policy's expressions, including its params and its own variables. */
 export function namesOf({ paramKind, variables = [] }: Partial<Pick<Spec, "paramKind" | "variables">>): Names {
   const names = { ...ofRequests, ...authorizer, ...(paramKind ? params : {}) }
   const properties = Object.fromEntries(variables.map(({ name }) => [name, {}]))
@@ -40,7 +40,7 @@ export function policyDefaults(spec: Pick<Spec, "failurePolicy" | "matchConstrai
   matchDefaults(spec.matchConstraints)
 }
 
-/** Which requests a policy is for, and what it takes its parameters from. */
+/** Validates a policy's failure policy, paramKind and match constraints. */
 export function requestErrors({ failurePolicy, paramKind, matchConstraints: match }: Partial<Spec>): FieldError[] {
   return [
     ...oneOf("spec.failurePolicy", failurePolicy, failurePolicies),
@@ -50,7 +50,7 @@ export function requestErrors({ failurePolicy, paramKind, matchConstraints: matc
   ]
 }
 
-/** Conditions and variables. Conditions that an update leaves alone are not looked at again. */
+/** Validates match conditions and variables. Conditions that an update leaves unchanged are not validated again. */
 export function definitionErrors(
   { paramKind, matchConditions = [], variables = [] }: Partial<Spec>,
   old: Partial<Spec> | undefined,
@@ -67,7 +67,7 @@ export function definitionErrors(
   ]
 }
 
-/** What is deleted cannot be changed on the way. */
+/** A mutating policy cannot match DELETE. */
 export function deletionErrors(match: IMatchResources | undefined, at: string): FieldError[] {
   const operations = (match?.resourceRules ?? []).flatMap((rule) => rule.operations ?? [])
   return operations.flatMap((operation) =>

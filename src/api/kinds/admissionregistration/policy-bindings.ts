@@ -19,7 +19,7 @@ import { selectorCell } from "../workload-columns.ts"
 import { matchDefaults, matchErrors } from "./match-validation.ts"
 import { deletionErrors } from "./policies.ts"
 
-/** Those of mutating policies say no more, and a little less. */
+/** Also used for bindings of mutating policies, which have a subset of these fields. */
 type Binding = Served<IValidatingAdmissionPolicyBinding>
 
 export const policyBindingRules = (mutating: boolean): Rules<Binding> => ({

@@ -87,7 +87,7 @@ function validationErrors(
 }
 
 function messageExpressionErrors(text: string, at: string, names: Names): FieldError[] {
-  // Messages cannot ask who may do what.
+  // Message expressions cannot use the authorizer.
   const { authorizer: _, ...ofMessages } = names
   return text.trim()
     ? expressionErrors(at, text, ofMessages, ["string"])

@@ -63,7 +63,7 @@ export const webhookRules = (mutating: boolean): Rules<Configuration> => ({
 const effectsOfNow = ["None", "NoneOnDryRun"]
 const reviewVersions = ["v1", "v1beta1"]
 
-/** Upstream: validateValidatingWebhook. What the webhooks before have wrong may stay. */
+/** Upstream: validateValidatingWebhook. Some errors are tolerated if the old webhooks already had them. */
 function hookErrors(
   hook: Webhook,
   at: string,
@@ -115,7 +115,7 @@ const isFullName: Format = (name) => {
     : ["should be a domain with at least three segments separated by dots"]
 }
 
-/** Which versions of a question a webhook understands; `old`: the lists that were there before. */
+/** Validates the review versions that a webhook accepts. `old` holds the lists before the update. */
 export function reviewVersionErrors(
   versions: readonly string[],
   at: string,
@@ -136,7 +136,7 @@ export function reviewVersionErrors(
   ]
 }
 
-/** Where a webhook is: by address or by Service. */
+/** Validates a webhook's client config: a URL or a Service. */
 export function clientErrors({ url, service }: Partial<Webhook["clientConfig"]>, at: string): FieldError[] {
   if ((url === undefined) === (service === undefined))
     return [required(at, "exactly one of url or service is required")]
@@ -159,7 +159,7 @@ function urlErrors(url: string, at: string): FieldError[] {
   ]
 }
 
-/** Upstream: apiserver's ValidateWebhookService, which is told the name in place of the namespace. */
+/** Upstream: apiserver's ValidateWebhookService, which is called with the name and namespace swapped. */
 function serviceErrors({ name, namespace, path, port = 443 }: IServiceReference, at: string): FieldError[] {
   const why = isPortNumber(port).join(", ")
   return [

@@ -96,7 +96,7 @@ const unknownFormatsOf = ({ spec }: Definition): string[] => [
   ),
 ]
 
-/** What is said to whoever defines more than is done here. */
+/** Warnings about CRD features that are not simulated. */
 function notSimulated({ spec }: Definition): string[] {
   return [
     ...(spec.conversion?.strategy === "Webhook"
@@ -111,7 +111,7 @@ function notSimulated({ spec }: Definition): string[] {
 const noUnknownFields =
   "cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead"
 
-/** What objects of the kind are found by stays as it is. Upstream: ValidateCustomResourceDefinitionUpdate. */
+/** The fields that locate the kind's objects are immutable. Upstream: ValidateCustomResourceDefinitionUpdate. */
 function changeErrors({ scope, group, names }: Spec, { spec: old, status }: Definition): FieldError[] {
   const isEstablished = status?.conditions?.some(
     (condition) => condition.type === "Established" && condition.status === "True",
@@ -125,7 +125,7 @@ function changeErrors({ scope, group, names }: Spec, { spec: old, status }: Defi
   ]
 }
 
-/** Objects may be stored in this version from now on. */
+/** Adds the storage version to status.storedVersions. */
 function noteStored(definition: Definition): void {
   const { spec, status } = definition
   const version = spec.versions?.find(({ storage }) => storage)?.name
@@ -133,7 +133,7 @@ function noteStored(definition: Definition): void {
     definition.status = { ...status, storedVersions: [...(status.storedVersions ?? []), version] }
 }
 
-/** As the server holds it: what all versions have in common is said once. */
+/** Converts to the server's internal form, which hoists the fields that all versions have in common. */
 function common(versions: readonly Version[]): {
   readonly shared: Partial<Shared>
   readonly versions: readonly Version[]
@@ -231,7 +231,10 @@ function deprecationErrors({ deprecated, deprecationWarning: text }: Version, at
   return text.length > 256 ? [invalid(at, text, "must be <= 256 characters long")] : []
 }
 
-/** What is said for all versions or for one of them; the server has two names for the field of the schema. */
+/**
+ * Validates the fields that are either shared or per version. The server names the schema field differently in the two
+ * cases.
+ */
 function sharedErrors(
   said: Partial<Shared>,
   at: string,
@@ -327,7 +330,7 @@ function selectableErrors(fields: readonly { readonly jsonPath: string }[], sche
 
 const nameFormats = { plural: isWord, singular: isWord, kind: isKindName, listKind: isKindName }
 
-/** Upstream: ValidateCustomResourceDefinitionNames, and which of them must be there. */
+/** Upstream: ValidateCustomResourceDefinitionNames, plus the checks for required names. */
 function nameErrors(names: Partial<Spec["names"]>, at: string): FieldError[] {
   const { kind, listKind, shortNames = [], categories = [] } = names
   const formats = Object.entries(nameFormats) as [keyof typeof nameFormats, Format][]
@@ -386,7 +389,7 @@ function storedErrors(stored: readonly string[], versions: readonly Version[]): 
 const missingText = (name: string): string =>
   `missing from spec.versions; ${name} was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in ${name} and removes ${name} from status.storedVersions`
 
-/** Groups of Kubernetes itself are given away by its reviewers. Upstream: validateAPIApproval. */
+/** Protected Kubernetes groups need an approval annotation. Upstream: validateAPIApproval. */
 function approvalErrors({ metadata, spec }: Definition, old: Definition | undefined): FieldError[] {
   const text = metadata.annotations?.[approval] ?? ""
   const field = `metadata.annotations[${approval}]`

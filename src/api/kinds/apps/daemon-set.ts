@@ -56,7 +56,7 @@ export const daemonSet = defineKind<DaemonSet>({
     spec.revisionHistoryLimit ??= 10
     templateDefaults(spec.template)
   },
-  // An old field of the spec lives on as an annotation: how often the template has changed.
+  // The annotation replaces a former spec field that counted changes to the template.
   prepareForCreate(draft) {
     const given = Number(draft.metadata.annotations?.[templateGeneration] ?? 0)
     draft.metadata.annotations = { ...draft.metadata.annotations, [templateGeneration]: String(Math.max(given, 1)) }

@@ -59,7 +59,7 @@ export const deployment = defineKind<Deployment>({
       const errors = statusCounts(fields, counts, ["updatedReplicas", "readyReplicas", "availableReplicas"])
       return [...errors, ...collisionErrors(status?.collisionCount, old?.status?.collisionCount)]
     }
-    // An older version of the API goes back to a revision by a field, which this one keeps as an annotation.
+    // An older API version had a rollback field, which this version keeps as an annotation.
     const revision = notNegative(
       "spec.rollback.version",
       Number(metadata.annotations?.["deprecated.deployment.rollback.to"] ?? 0),

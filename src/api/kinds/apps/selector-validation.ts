@@ -3,7 +3,9 @@ import { invalid, required, type FieldError } from "../../field-error.ts"
 import { validateSelector } from "../../rules/selector-rules.ts"
 import { fromObject } from "../../selectors.ts"
 
-/** A selector that is there, chooses and can be read. Upstream's text says "deployment" for ReplicaSets too. */
+/**
+ * Requires a selector that is present, non-empty and valid. Upstream's message says "deployment" for ReplicaSets too.
+ */
 export function requiredSelector(
   selector: IDeploymentSpec["selector"] | undefined,
   kind = "deployment",

@@ -102,7 +102,7 @@ export const statefulSet = defineKind<StatefulSet>({
   },
 })
 
-/** A 1.36 server knows rollingUpdate.maxUnavailable and has it switched off: it drops it without a word. */
+/** rollingUpdate.maxUnavailable is disabled in 1.36, so the server drops it silently. */
 function dropUnserved({ spec }: StatefulSet): void {
   delete spec?.updateStrategy?.rollingUpdate?.maxUnavailable
 }
@@ -152,7 +152,10 @@ function strategyErrors(strategy: NonNullable<Spec["updateStrategy"]>): FieldErr
   return notNegative(`${path}.rollingUpdate.partition`, rollingUpdate?.partition)
 }
 
-/** The template is looked at as the controller will use it: with the claims as volumes, and names of its own. */
+/**
+ * Validates the template as the controller will use it: with the claims as volumes, and without the hostname and
+ * subdomain, which the controller sets.
+ */
 function templateErrors({ selector, template, volumeClaimTemplates = [] }: Spec): FieldError[] {
   if (selector && !fromObject(selector).ok) return []
   const { hostname: _, subdomain: __, ...pod } = { containers: [], ...template.spec }
@@ -169,7 +172,7 @@ function templateErrors({ selector, template, volumeClaimTemplates = [] }: Spec)
   )
 }
 
-/** What names Pods and their storage stays as it is. */
+/** The fields that determine the identity of Pods and their storage are immutable. */
 function changeErrors(spec: Spec, old: Spec): FieldError[] {
   const fixed = (of: Spec): Json =>
     Object.fromEntries(Object.entries(of).filter(([field]) => !changeable.includes(field))) as Json

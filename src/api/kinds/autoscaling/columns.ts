@@ -17,14 +17,14 @@ const unknown = "<unknown>"
 const percent = (value: number | undefined, otherwise: string): string =>
   value === undefined ? otherwise : `${value}%`
 
-/** "30/10 (avg)" of a metric that counts something; on average where that is the target. */
+/** Formats an Object or External metric as "30/10", with " (avg)" if the target is an average. */
 function counted(target: Amount = {}, current: Amount = {}): string {
   return target.averageValue === undefined
     ? `${current.value ?? unknown}/${target.value ?? "<nil>"}`
     : `${current.averageValue ?? unknown}/${target.averageValue} (avg)`
 }
 
-/** "cpu: 5%/80%" of a resource of the Pods. */
+/** Formats a resource metric, such as "cpu: 5%/80%". */
 function used(name: string, target: Amount = {}, current: Amount = {}): string {
   if (target.averageValue !== undefined) return `${name}: ${current.averageValue ?? unknown}/${target.averageValue}`
   return `${name}: ${percent(current.averageUtilization, unknown)}/${percent(target.averageUtilization, "<auto>")}`
@@ -55,7 +55,7 @@ function targetsOf({ spec, status }: Autoscaler): string {
   return texts.slice(0, shownMax).join(", ") + (texts.length > shownMax ? ` + ${texts.length - shownMax} more...` : "")
 }
 
-/** What `kubectl get hpa` shows. */
+/** The columns of `kubectl get hpa`. */
 export const autoscalerColumns: readonly ColumnOptions<Autoscaler>[] = [
   nameColumn,
   { name: "Reference", of: ({ spec }) => `${spec?.scaleTargetRef.kind ?? ""}/${spec?.scaleTargetRef.name ?? ""}` },

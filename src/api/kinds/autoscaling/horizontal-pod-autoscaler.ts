@@ -57,7 +57,8 @@ function specErrors(
   }: Partial<Spec>,
   old: Partial<Spec> | undefined,
 ): FieldError[] {
-  // To scale to zero is behind a gate that is off in 1.36, but who once could still can.
+  // Scaling to zero is behind a feature gate that is off in 1.36, but an object that already has minReplicas 0 may keep
+  // it.
   const least = old?.minReplicas === 0 ? 0 : 1
   const isKept = old?.scaleTargetRef?.apiVersion === target.apiVersion && old?.scaleTargetRef?.kind === target.kind
   const group = isKept ? "any" : target.kind === "ReplicationController" ? "may be empty" : "needed"

@@ -12,7 +12,10 @@ interface Reference {
   readonly apiVersion?: string
 }
 
-/** What is scaled or measured; `group`: whether its apiVersion must name one. Upstream: ValidateCrossVersionObjectReference. */
+/**
+ * Validates a reference to a scaled or measured object. `group` says whether its apiVersion must include a group.
+ * Upstream: ValidateCrossVersionObjectReference.
+ */
 export function referenceErrors(
   { kind, name, apiVersion = "" }: Reference,
   at: string,
@@ -31,7 +34,7 @@ function versionError(apiVersion: string, needsGroup: boolean): string | undefin
   return needsGroup && !parseApiVersion(apiVersion).group ? "apiVersion must specify API group" : undefined
 }
 
-/** What each type of metric has to say. */
+/** The target fields that each metric source accepts, with its error messages. */
 const sources = {
   object: {
     type: "Object",
@@ -74,7 +77,7 @@ export function metricErrors(metric: IMetricSpec, at: string): FieldError[] {
   const present = sourceNames.filter((name) => metric[name] !== undefined)
   const expected = sourceNames.find((name) => sources[name].type === metric.type)
   const errors = metric.type ? [] : [required(`${at}.type`, "must specify a metric source type")]
-  // Said twice, as upstream does.
+  // Reported twice, as upstream does.
   if (!expected) errors.push(notSupported(`${at}.type`, metric.type ?? "", types))
   if (present[0]) errors.push(...sourceErrors(present[0], metric, `${at}.${present[0]}`))
   if (!expected) errors.push(notSupported(`${at}.type`, metric.type ?? "", types))
@@ -105,7 +108,7 @@ function sourceErrors(name: SourceName, metric: IMetricSpec, at: string): FieldE
   return errors
 }
 
-/** What is measured. */
+/** Validates the resource, object or metric name that a source measures. */
 function subjectErrors(name: SourceName, metric: IMetricSpec, at: string): FieldError[] {
   if (name === "resource") return metric.resource?.name ? [] : [required(`${at}.name`, "must specify a resource name")]
   if (name === "containerResource") {

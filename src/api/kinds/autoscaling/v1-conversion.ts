@@ -3,7 +3,7 @@ import { readJson } from "../../json-text.ts"
 import type { ApiObject } from "../../meta.ts"
 import { decodeObject } from "../../schema/decode.ts"
 
-// autoscaling/v1 has one CPU target. What else autoscaling/v2 says travels in annotations, so that a round trip
+// autoscaling/v1 has only a CPU target. The other autoscaling/v2 fields are kept in annotations, so that a round trip
 // through a v1 client loses nothing.
 
 const prefix = "autoscaling.alpha.kubernetes.io/"
@@ -131,7 +131,7 @@ export function toV2(object: ApiObject): ApiObject {
     const read = readJson(object.metadata.annotations?.[prefix + name] ?? "")
     return "value" in read ? read.value : undefined
   }
-  // An annotation that cannot be read is ignored.
+  // An annotation that cannot be parsed is ignored.
   return convertToV2(object, annotation) ?? convertToV2(object, () => undefined) ?? object
 }
 

@@ -12,7 +12,7 @@ import { templateSpecDefaults } from "./job.ts"
 
 type Spec = NonNullable<CronJob["spec"]>
 
-/** The name of a Job has a time after its CronJob's, and the hostname of its Pods has more. */
+/** Leaves room for the time suffix in Job names, and the further suffix in Pod hostnames. */
 const nameMax = 52
 
 export const cronJob = defineKind<CronJob>({
@@ -89,7 +89,7 @@ function specErrors(spec: Spec, old: Spec | undefined): FieldError[] {
   ]
 }
 
-/** Schedules of long ago may name a zone of their own. */
+/** A TZ prefix in the schedule is allowed only if the old schedule already had one. */
 function scheduleErrors({ schedule, timeZone }: Spec, old: Spec | undefined): FieldError[] {
   const parsed = parseSchedule(schedule.replace(/^(CRON_)?TZ=\S* +/, ""))
   const errors = parsed.ok ? [] : [invalid("spec.schedule", schedule, parsed.error)]

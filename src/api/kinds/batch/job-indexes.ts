@@ -3,7 +3,7 @@ import { goQuote } from "../../go-text.ts"
 
 type Interval = readonly [first: number, last: number]
 
-/** Reads "3" or "3-5". Upstream: parseIndexInterval. */
+/** Parses "3" or "3-5". Upstream: parseIndexInterval. */
 function intervalOf(text: string, completions: number): Result<Interval> {
   const limits = text.split("-")
   if (limits.length > 2)
@@ -22,7 +22,7 @@ function intervalOf(text: string, completions: number): Result<Interval> {
 
 const partsOf = (text: string): readonly string[] => (text ? text.split(",") : [])
 
-/** How many indexes "1,3-5" names, or what is wrong with it. Upstream: validateIndexesFormat. */
+/** Counts the indexes in a list such as "1,3-5", or returns an error. Upstream: validateIndexesFormat. */
 export function countIndexes(text: string, completions: number): Result<number> {
   let total = 0
   let before = -1
@@ -37,7 +37,9 @@ export function countIndexes(text: string, completions: number): Result<number> 
   return success(total)
 }
 
-/** The first index that two texts name; what cannot be read is passed over. Upstream: validateFailedIndexesNotOverlapCompleted. */
+/**
+ * The first index that is in both lists. Invalid parts are ignored. Upstream: validateFailedIndexesNotOverlapCompleted.
+ */
 export function commonIndex(one: string, other: string, completions: number): number | undefined {
   const [left = [], right = []] = [one, other].map((text) =>
     partsOf(text)

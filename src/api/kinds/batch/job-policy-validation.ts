@@ -24,13 +24,13 @@ const rulesMax = 20
 const atMostMany = (field: string, list: readonly unknown[], max: number): FieldError[] =>
   list.length > max ? [tooMany(field, list.length, max)] : []
 
-/** One of a few words, which must be said. */
+/** Validates a required enum value. */
 function word(field: string, value: string | undefined, known: readonly string[]): FieldError[] {
   if (!value) return [required(field, `valid values: [${known.map(goQuote).join(" ")}]`)]
   return known.includes(value) ? [] : [notSupported(field, value, known)]
 }
 
-/** What becomes of a Job whose Pod has failed. Upstream: validatePodFailurePolicy. */
+/** Upstream: validatePodFailurePolicy. */
 export function failurePolicyErrors(
   { podFailurePolicy, backoffLimitPerIndex, template }: Spec,
   at: string,
@@ -101,7 +101,7 @@ function exitCodeErrors(
   return isOrdered ? errors : [...errors, invalid(`${at}.values`, values, "must be ordered")]
 }
 
-/** When a Job has done enough. Upstream: validateSuccessPolicy. */
+/** Upstream: validateSuccessPolicy. */
 export function successPolicyErrors(
   { successPolicy, completionMode, completions = 0 }: Spec,
   at: string,

@@ -19,7 +19,7 @@ const counts = [
   "maxFailedIndexes",
 ] as const
 
-/** What holds for Jobs and for what CronJobs make them of. Upstream: validateJobSpec. */
+/** Validation shared by Jobs and the Job templates of CronJobs. Upstream: validateJobSpec. */
 export function jobSpecErrors(spec: Spec, at: string): FieldError[] {
   const {
     backoffLimitPerIndex,
@@ -61,7 +61,7 @@ function unindexedErrors(spec: Spec, at: string): FieldError[] {
   )
 }
 
-/** From this many completions on a Job must be content with fewer at once. */
+/** Above this many completions, a Job with backoffLimitPerIndex has lower limits on parallelism and failed indexes. */
 const manyCompletions = 100_000
 
 function indexedErrors(spec: Spec, at: string): FieldError[] {
@@ -88,7 +88,7 @@ function indexedErrors(spec: Spec, at: string): FieldError[] {
   ]
 }
 
-/** Pods of a Job end some time. */
+/** A Job's Pods must be able to finish, so they cannot use restartPolicy Always. */
 function restartErrors({ template, podFailurePolicy }: Spec, at: string): FieldError[] {
   const policy = template.spec?.restartPolicy
   if (!policy || policy === "Always") return [required(at, 'valid values: "OnFailure", "Never"')]

@@ -17,7 +17,7 @@ const done: Status = {
 }
 const indexed: Partial<Spec> = { completionMode: "Indexed", completions: 5, parallelism: 2 }
 
-/** What a 1.36 server answers when the second status follows the first. */
+/** The errors that a 1.36 server returns for an update from the first status to the second. */
 const answers: readonly (readonly [
   name: string,
   spec: Partial<Spec>,
@@ -25,9 +25,9 @@ const answers: readonly (readonly [
   after: Status,
   errors: readonly string[],
 ])[] = [
-  ["the end of a Job that did well", {}, { startTime: early, active: 1 }, done, []],
+  ["successful completion", {}, { startTime: early, active: 1 }, done, []],
   [
-    "counts below nothing",
+    "negative counts",
     {},
     {},
     { active: -1, succeeded: -1, failed: -1, ready: -1, terminating: -1 },
@@ -230,7 +230,7 @@ const answers: readonly (readonly [
   ],
 ]
 
-test.each(answers)("a status of a Job: %s", (_, spec, before, after, errors) => {
+test.each(answers)("Job status update: %s", (_, spec, before, after, errors) => {
   const withStatus = (status: Status): Job => ({
     apiVersion: "batch/v1",
     kind: "Job",

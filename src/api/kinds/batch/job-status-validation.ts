@@ -8,7 +8,9 @@ import { commonIndex, countIndexes } from "./job-indexes.ts"
 type Spec = NonNullable<Job["spec"]>
 type Facts = ReturnType<typeof factsOf>
 
-/** What whoever runs a Job must not make of its status. Upstream: ValidateJobStatusUpdate, as getStatusValidationOptions has it. */
+/**
+ * Validates a Job status update. Upstream: ValidateJobStatusUpdate, with the options from getStatusValidationOptions.
+ */
 export function jobStatusErrors(job: Job, old: Job): FieldError[] {
   const { spec } = job
   const [now, before] = [factsOf(job), factsOf(old)]
@@ -25,7 +27,7 @@ export function jobStatusErrors(job: Job, old: Job): FieldError[] {
   ]
 }
 
-/** What a status says: its fields by their names, its conditions by theirs. */
+/** Flattens a status into its fields and a boolean for each condition. */
 function factsOf({ status = {} }: Job) {
   const {
     active = 0,
@@ -89,7 +91,7 @@ function overlapError(facts: Facts, completions = 0): FieldError | false {
   )
 }
 
-/** What does not go together, and the facts of which one must have changed for it to be refused. */
+/** Consistency rules. Each is checked only if one of the listed facts changed. */
 const contradictions: readonly (readonly [
   about: readonly (keyof Facts)[],
   find: (now: Facts, spec: Spec) => FieldError | false,
@@ -193,7 +195,7 @@ const contradictions: readonly (readonly [
 const isBefore = (one: string | undefined, other: string | undefined): boolean =>
   one !== undefined && other !== undefined && (parseInstant(one) ?? 0) < (parseInstant(other) ?? 0)
 
-/** A Job that is suspended and has nothing to do never starts. */
+/** A suspended Job with zero completions never starts. */
 const isNothing = ({ suspend, completions }: Spec): boolean => suspend === true && completions === 0
 
 const uidsIn = ({ uncounted: { succeeded = [], failed = [] } = {} }: Facts): [field: string, uid: string][] =>
@@ -216,7 +218,7 @@ function uncountedErrors(uids: readonly [field: string, uid: string][]): FieldEr
   })
 }
 
-/** What is said of success holds whenever it was said. */
+/** The rules for SuccessCriteriaMet, which apply whether or not it changed. */
 function successErrors(
   { Complete, Failed, FailureTarget, SuccessCriteriaMet: isMet }: Facts,
   spec: Spec | undefined,
@@ -232,13 +234,13 @@ function successErrors(
   ]
 }
 
-/** Ends are for ever, and counters only rise. */
+/** Terminal conditions cannot be removed, and counters cannot decrease. */
 function changeErrors(
   now: Facts,
   before: Facts,
   { completionMode, completions, parallelism, suspend }: Partial<Spec> = {},
 ): FieldError[] {
-  // Fewer completions of an indexed Job take successes with them.
+  // Reducing the completions of an indexed Job can also reduce its succeeded count.
   const mayShrink = completionMode === "Indexed" && completions === parallelism
   const isResuming = before.isSuspended && now.isResumed
   const hasMoved = (field: "startTime" | "completionTime"): boolean =>

@@ -52,7 +52,7 @@ export const job = defineKind<Job>({
     if (!spec) return
     jobDefaults(spec)
     const labels = spec.template.metadata?.labels
-    // One and the same until prepareForCreate, which labels both.
+    // The Job and its template share one labels object until prepareForCreate adds labels to both.
     if (labels && Object.keys(metadata.labels ?? {}).length === 0) metadata.labels = labels
   },
   prepareForCreate: selectOwnPods,
@@ -76,7 +76,7 @@ function jobDefaults(spec: Spec): void {
   templateSpecDefaults(spec)
 }
 
-/** What is filled in within the template of a CronJob too. */
+/** The defaults that also apply to a CronJob's Job template. */
 export function templateSpecDefaults({ template, podFailurePolicy }: Spec): void {
   templateDefaults(template as PodTemplate)
   for (const { onPodConditions = [] } of podFailurePolicy?.rules ?? [])
@@ -88,7 +88,9 @@ const uidLabels = ["controller-uid", "batch.kubernetes.io/controller-uid"]
 const valued = (keys: readonly string[], value: string): Record<string, string> =>
   Object.fromEntries(keys.map((key) => [key, value]))
 
-/** A Job finds its Pods by its own uid, unless its author has chosen how; without labels of its own it has theirs. */
+/**
+ * Generates a selector on the Job's uid, unless manualSelector is set. A Job without labels gets those of its template.
+ */
 function selectOwnPods(draft: Job): void {
   const {
     metadata: { name, uid = "", labels },
@@ -105,11 +107,11 @@ function selectOwnPods(draft: Job): void {
   }
 }
 
-/** The labels by which a Job finds its Pods are those that the server gave them. Upstream: validateGeneratedSelector. */
+/** Checks that the labels and selector are the ones that the server generated. Upstream: validateGeneratedSelector. */
 function ownPodsErrors({ metadata: { name, uid = "" }, spec }: Job, old: Job | undefined): FieldError[] {
   if (!spec?.selector || spec.manualSelector) return []
   const before = old?.spec?.template.metadata?.labels
-  // Jobs of long ago have the short ones alone.
+  // Old Jobs have only the unprefixed labels.
   const isOld = old !== undefined && ![...namesLabels, ...uidLabels].every((key) => before?.[key] !== undefined)
   const labels = spec.template.metadata?.labels ?? {}
   const wanted = Object.entries({
@@ -130,7 +132,7 @@ function ownPodsErrors({ metadata: { name, uid = "" }, spec }: Job, old: Job | u
   ]
 }
 
-/** Upstream: ValidateJobSpec, which asks for a selector that finds the Job's Pods. */
+/** Upstream: ValidateJobSpec, which requires a selector that matches the template. */
 function specErrors(spec: Spec): FieldError[] {
   const { selector, template } = spec
   const parsed = selector && fromObject(selector)
@@ -151,7 +153,7 @@ function specErrors(spec: Spec): FieldError[] {
   ]
 }
 
-/** Pods of an indexed Job are called after it and their index. */
+/** The hostnames of an indexed Job's Pods consist of the Job's name and their index. */
 function hostnameErrors({ metadata: { name }, spec }: Job): FieldError[] {
   if (spec?.completionMode !== "Indexed" || !spec.completions || spec.completions < 0) return []
   const longest = `${name}-${spec.completions - 1}`
@@ -160,7 +162,7 @@ function hostnameErrors({ metadata: { name }, spec }: Job): FieldError[] {
     : []
 }
 
-/** What is begun stays as it is, but for how much of it runs at once. Upstream: ValidateJobSpecUpdate. */
+/** Validates the immutable fields of an update. Parallelism may change. Upstream: ValidateJobSpecUpdate. */
 function changeErrors(spec: Spec, old: Spec, status: Job["status"]): FieldError[] {
   return [
     ...completionsErrors(spec, old),
@@ -180,7 +182,10 @@ function completionsErrors({ completionMode, completions, parallelism }: Spec, o
   return [invalid("spec.completions", completions, "can only be modified in tandem with spec.parallelism")]
 }
 
-/** While it is suspended and has no Pods, a Job may be given other nodes and resources. Upstream: validatePodTemplateUpdate. */
+/**
+ * A suspended Job without Pods may change its template's scheduling fields and resources. Upstream:
+ * validatePodTemplateUpdate.
+ */
 function templateChangeErrors({ template }: Spec, old: Spec, status: Job["status"]): FieldError[] {
   const isSuspended = status?.conditions?.some(
     (condition) => condition.type === "Suspended" && condition.status === "True",
@@ -191,7 +196,7 @@ function templateChangeErrors({ template }: Spec, old: Spec, status: Job["status
   return [invalid("spec.template.spec", internalForm("PodSpec", template.spec), "field is immutable")]
 }
 
-/** What of a template stays even then. */
+/** The parts of a template that are immutable even while the Job is suspended. */
 function lasting({ spec }: PodTemplate): Json {
   const {
     affinity,
@@ -217,7 +222,7 @@ function lasting({ spec }: PodTemplate): Json {
   }
 }
 
-/** The first that holds; a deletion outdoes what is not final. */
+/** The first state that applies. Terminating takes precedence over non-terminal conditions. */
 function jobStatus({ metadata, status }: Job): string {
   const holds = (condition: string): boolean =>
     condition === ""

@@ -18,7 +18,7 @@ type Conditions = NonNullable<NonNullable<SigningRequest["status"]>["conditions"
 /** The signer of certificates with which users authenticate to the API server. */
 export const clientSigner = "kubernetes.io/kube-apiserver-client"
 
-/** Said by those who may approve, and by nobody else. */
+/** The conditions that can be set only through the approval subresource. */
 const verdicts = ["Approved", "Denied"]
 
 export const certificateSigningRequest = defineKind<SigningRequest>({
@@ -107,7 +107,7 @@ const usages = [
 ]
 const legacySigner = "kubernetes.io/legacy-unknown"
 
-/** Upstream: validateCertificateSigningRequest. We read the request's envelope and not what is in it. */
+/** Upstream: validateCertificateSigningRequest. Only the request's PEM envelope is checked, not its contents. */
 function specErrors(
   { request, usages: wanted = [], signerName = "", expirationSeconds: seconds }: Partial<SigningRequest["spec"]>,
   old: SigningRequest["spec"] | undefined,
@@ -187,7 +187,7 @@ function certificateErrors(certificate: string | undefined, old: string | undefi
   return why ? [invalid("status.certificate", "<certificate data>", why)] : []
 }
 
-/** The types of the PEM blocks in a text that came in base64. */
+/** The types of the PEM blocks in base64-encoded text. */
 const pemTypes = (encoded: string): string[] =>
   [...fromBase64(encoded).matchAll(/^-----BEGIN ([^\n]*)-----\s*\n[^]*?^-----END \1-----/gm)].map(
     ([, type = ""]) => type,

@@ -31,7 +31,7 @@ export const lease = defineKind<Lease>({
   },
 })
 
-// Upstream names the field twice.
+// Upstream's error path repeats the field name.
 function strategyErrors(strategy: string): FieldError[] {
   const field = "spec.strategy.strategy"
   if (strategy.includes("/")) return isQualifiedName(strategy).map((why) => invalid(field, strategy, why))

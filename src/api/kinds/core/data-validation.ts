@@ -1,10 +1,10 @@
 import { equalJson, type Json } from "../../../base/json.ts"
 import { forbidden, type FieldError } from "../../field-error.ts"
 
-/** One MiB: what a ConfigMap or Secret may hold. */
+/** The maximum data size of a ConfigMap or Secret: 1 MiB. */
 export const dataBytesMax = 1_048_576
 
-/** Once `immutable` is set, neither it nor the data changes. */
+/** Once `immutable` is set, neither it nor the data may change. */
 export function frozenErrors<F extends string>(
   object: { immutable?: boolean } & { [K in F]?: unknown },
   old: { [K in F]?: unknown },

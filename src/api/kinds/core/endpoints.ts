@@ -30,7 +30,7 @@ export const endpoints = defineKind<Endpoints>({
   },
   validate({ subsets = [] }, old) {
     const errors = subsets.flatMap((subset, i) => subsetErrors(subset, `subsets[${i}]`))
-    // What an older server let pass may stay.
+    // Unchanged subsets are accepted, even if only an older server allowed them.
     return old && equalJson(subsets as unknown as Json, (old.subsets ?? []) as unknown as Json) ? [] : errors
   },
 })

@@ -10,9 +10,9 @@ import { immutable } from "../../metadata.ts"
 import { isQualifiedName, isSubdomain } from "../../names.ts"
 import { ageOf, wide } from "../columns.ts"
 
-/** What happened to an object, as core/v1 has it and as it is stored. */
+/** An Event in its core/v1 form, which is also the stored form. */
 export type Event = Served<IEvent>
-/** The same event as events.k8s.io/v1 has it: other names for the same fields. */
+/** An Event in its events.k8s.io/v1 form, which has different names for the same fields. */
 export type EventsEvent = Served<IEventsEvent>
 
 const columns: readonly ColumnOptions<Event>[] = [

@@ -76,11 +76,11 @@ function limitErrors(limit: Limit, at: string): FieldError[] {
   ]
 }
 
-/** Each amount lies between the smaller ones and the larger ones. */
+/** Checks the order of the amounts: min, default request, default limit, max. */
 function amountErrors(limit: Limit, name: string, at: string): FieldError[] {
   const [max, min, usual, request, ratio] = lists.map((list) => amountOf(limit[list] ?? {}, name))
   type Amount = typeof max
-  /** Refuses `low` above `high`; upstream prints now one and now the other of them. */
+  /** Rejects `low` above `high`. Which of the two upstream prints varies by case. */
   const above = (
     field: string,
     printed: Amount,

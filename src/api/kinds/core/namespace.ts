@@ -30,7 +30,7 @@ export const namespace = defineKind<Namespace>({
     const finalizers = draft.spec?.finalizers ?? []
     if (!finalizers.includes("kubernetes")) draft.spec = { ...draft.spec, finalizers: [...finalizers, "kubernetes"] }
   },
-  // Finalizers leave through the finalize subresource alone.
+  // Finalizers can be removed only through the finalize subresource.
   prepareForUpdate(draft, old, { subresource }) {
     if (subresource === "" && old.spec) draft.spec = { ...draft.spec, ...old.spec }
     if (subresource === "finalize" && old.status) draft.status = old.status

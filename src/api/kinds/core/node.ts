@@ -44,7 +44,7 @@ export const node = defineKind<Node>({
   ],
   defaults(draft) {
     const { spec, status } = draft
-    // podCIDR and podCIDRs are one field in two forms; the older one wins where they differ.
+    // podCIDR and podCIDRs are two forms of one field. The older podCIDR wins if they differ.
     if (spec?.podCIDR && spec.podCIDR !== spec.podCIDRs?.[0]) spec.podCIDRs = [spec.podCIDR]
     if (spec?.podCIDRs?.[0]) spec.podCIDR = spec.podCIDRs[0]
     if (status?.capacity && !status.allocatable) status.allocatable = { ...status.capacity }

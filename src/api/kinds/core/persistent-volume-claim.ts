@@ -60,12 +60,15 @@ export const persistentVolumeClaim = defineKind<Claim>({
       : [`metadata.annotations[${classAnnotation}]: deprecated since v1.8; use "storageClassName" attribute instead`],
 })
 
-/** Groups and selectors that were wrong before the server looked at them may stay. */
+/** An update may keep an invalid data source group or selector that predates their validation. */
 const wasWrong = ({ field }: FieldError, old: Claim): boolean =>
   /^spec\.(dataSource(Ref)?\.apiGroup|selector)/.test(field) &&
   validateClaimSpec(old.spec ?? {}, "spec").some((error) => error.field === field)
 
-/** Both fields for what a volume begins with say the same. Clients of long ago may name a claim or a snapshot alone, and nothing else is taken from them. Upstream: KEP 1495. */
+/**
+ * Keeps dataSource and dataSourceRef in sync. A dataSource from an old client is dropped unless it names a claim or a
+ * snapshot. Upstream: KEP 1495.
+ */
 function alignSources(spec: Spec, old: Spec | undefined): void {
   if (spec.dataSourceRef?.namespace && !old?.dataSourceRef) delete spec.dataSourceRef
   const { dataSource, dataSourceRef } = spec
@@ -106,7 +109,7 @@ function changeErrors(claim: Claim, old: Claim): FieldError[] {
   ]
 }
 
-/** The class stood in an annotation once; it may move into its field. */
+/** Whether the update moves the storage class from the legacy annotation to its field. */
 function movesClass({ metadata, spec }: Claim, old: Claim): boolean {
   const [was, is] = [old.metadata.annotations?.[classAnnotation], metadata.annotations?.[classAnnotation]]
   return (
@@ -122,7 +125,7 @@ function classErrors(claim: Claim, old: Claim): FieldError[] {
   return movesClass(claim, old) ? [] : immutable(`metadata.annotations.${classAnnotation}`, is, was)
 }
 
-/** The new spec, with what may change as it was. */
+/** The new spec with its mutable fields reset to their old values, for comparison. */
 function comparable(claim: Claim, old: Claim): Spec {
   const { spec = {} } = claim
   const {

@@ -89,7 +89,7 @@ export const persistentVolume = defineKind<Volume>({
     const { metadata, spec = {} } = volume
     if (subresource === "status") return []
     const errors = volumeSpecErrors(spec, metadata.name, "spec")
-    // An update is looked at twice upstream.
+    // Upstream validates an update twice, so its errors are repeated.
     return [...errors, ...mountOptionErrors(volume), ...(old ? [...errors, ...changeErrors(spec, old.spec ?? {})] : [])]
   },
   warnings: ({ spec }) =>
@@ -108,7 +108,7 @@ function defaults(volume: Volume): void {
   volumeDefaults(volume.spec as unknown as PodVolume)
 }
 
-/** Since when it is in its phase. */
+/** Records the time of a phase transition. */
 function notePhase({ status }: Volume, now: Instant): void {
   if (status) status.lastPhaseTransitionTime = formatTime(now)
 }
@@ -132,7 +132,7 @@ function volumeSpecErrors(spec: Spec, name: string, at: string): FieldError[] {
   ]
 }
 
-/** Whether a path leads back to where it starts. */
+/** Whether a path resolves to "/". */
 const isRoot = (path: string): boolean =>
   path.startsWith("/") &&
   path
@@ -231,7 +231,7 @@ const newNames: Readonly<Record<string, string>> = {
   "beta.kubernetes.io/instance-type": "node.kubernetes.io/instance-type",
 }
 
-/** With the labels of nodes as they are called today. */
+/** Replaces beta node labels with their current names. */
 const renamed = (affinity: Json): Json =>
   JSON.parse(JSON.stringify(affinity), (key, value: Json) =>
     key === "key" && typeof value === "string" ? (newNames[value] ?? value) : value,

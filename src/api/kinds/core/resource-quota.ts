@@ -64,7 +64,7 @@ function amountErrors(amounts: ResourceList | undefined, at: string): FieldError
 const pods = ["pods"]
 const podsAndCompute = [...pods, ...["cpu", "memory"].flatMap((name) => [name, `limits.${name}`, `requests.${name}`])]
 
-/** What a quota may count of what each scope holds. */
+/** The resources that a quota may limit under each scope. */
 const countable: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries({
     Terminating: podsAndCompute,
@@ -149,7 +149,7 @@ function valueErrors({ operator, values = [] }: Requirement, at: string): FieldE
   }
 }
 
-/** "cpu: 1/2, memory: 1Gi/4Gi" of the resources that are limits, or of those that are not. */
+/** Formats usage as "cpu: 1/2, memory: 1Gi/4Gi", for either the limits or the other resources. */
 function quotaCell({ status }: Served<IResourceQuota>, limits: boolean): string {
   const names = Object.keys(status?.hard ?? {})
     .filter((name) => name.includes("limits") === limits)

@@ -23,7 +23,7 @@ export const secret = defineKind<Secret>({
   ],
   defaults(draft) {
     draft.type ||= "Opaque"
-    // Plain texts are a convenience of writing: they are stored with the rest, and never given back.
+    // stringData is write-only: it is merged into data and never returned.
     const texts = Object.entries(draft.stringData ?? {}).map(([key, value]) => [key, encodeBase64(value)])
     if (texts.length) draft.data = { ...draft.data, ...(Object.fromEntries(texts) as Record<string, string>) }
     delete draft.stringData

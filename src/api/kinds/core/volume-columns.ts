@@ -12,7 +12,7 @@ export const accessModesText = (some: readonly string[] = []): string =>
     .map(([, short]) => short)
     .join(",")
 
-/** The annotation outdoes the field: it is older. */
+/** The storage class name. The legacy annotation takes precedence over the field. */
 export const storageClassOf = ({
   metadata,
   spec,

@@ -8,7 +8,7 @@ import { legacyVolumeErrors } from "./pod/legacy-volumes.ts"
 import type { Volume } from "./pod/types.ts"
 import { hostPathErrors, nfsErrors } from "./pod/volumes.ts"
 
-// In the order in which the server looks at them; a second one is forbidden.
+// In the order in which the server checks them. Any source after the first is forbidden.
 const sources = [
   "hostPath",
   "gcePersistentDisk",
@@ -36,7 +36,7 @@ const sources = [
 type SourceName = (typeof sources)[number]
 type Source = Readonly<Record<string, unknown>>
 
-/** Where a PersistentVolume's data are: in one place. Upstream: the middle of ValidatePersistentVolumeSpec. */
+/** Requires exactly one valid volume source. Upstream: the middle of ValidatePersistentVolumeSpec. */
 export function volumeSourceErrors(spec: IPersistentVolumeSpec, name: string, at: string): FieldError[] {
   const [first, ...others] = sources.filter((source) => spec[source] !== undefined)
   if (!first) return [required(at, "must specify a volume type")]
@@ -46,7 +46,7 @@ export function volumeSourceErrors(spec: IPersistentVolumeSpec, name: string, at
   ]
 }
 
-/** Upstream has forgotten to forbid a second one of these. */
+/** Forbids a second source. Upstream omits this check for flexVolume. */
 function secondSourceErrors(spec: IPersistentVolumeSpec, source: SourceName, name: string, at: string): FieldError[] {
   if (source === "flexVolume") return sourceErrors(spec, source, name, at)
   return [forbidden(`${at}.${source === "cephfs" ? "cephFS" : source}`, "may not specify more than 1 volume type")]
@@ -92,7 +92,7 @@ function csiErrors(csi: NonNullable<IPersistentVolumeSpec["csi"]>, at: string): 
   ]
 }
 
-/** What volumes of a cluster are asked for, and those of Pods are not. */
+/** Checks that apply to the sources of PersistentVolumes but not to those of Pod volumes. */
 function ownErrors(source: SourceName, value: Source, at: string): FieldError[] {
   const secret = value["secretRef"] as { name?: string; namespace?: string } | undefined
   switch (source) {

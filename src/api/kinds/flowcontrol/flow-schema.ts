@@ -85,7 +85,10 @@ const ofGroups = (...groups: string[]): object[] => [
   },
 ]
 
-/** Without these two no request would find its level: they stay as they are. Upstream: apiserver's bootstrap.MandatoryFlowSchemas. */
+/**
+ * The mandatory FlowSchemas, which ensure that every request has a priority level. Their specs are fixed. Upstream:
+ * apiserver's bootstrap.MandatoryFlowSchemas.
+ */
 const fixed: Readonly<Record<string, object>> = {
   exempt: { priorityLevelConfiguration: { name: "exempt" }, matchingPrecedence: 1, rules: ofGroups("system:masters") },
   "catch-all": {
@@ -122,7 +125,7 @@ function rulesErrors(
 
 const subjectKinds = { ServiceAccount: "serviceAccount", User: "user", Group: "group" } as const
 
-/** A subject says who it is in the field of its kind, and in no other. */
+/** A subject must set the field that matches its kind, and no other. */
 function subjectErrors(subject: ISubject, at: string): FieldError[] {
   const kinds = Object.entries(subjectKinds)
   if (!kinds.some(([kind]) => kind === subject.kind))
@@ -156,7 +159,7 @@ function verbErrors(given: readonly string[], at: string): FieldError[] {
     : [notSupported(`${at}.verbs`, given, verbs)]
 }
 
-/** Something must be said, and nothing besides "everything". */
+/** Requires a non-empty list, in which "*" may appear only alone. */
 function wildcardErrors(given: readonly string[], at: string, needed: string, what: string): FieldError[] {
   if (!given.length) return [required(at, needed)]
   return given.length > 1 && given.includes("*")

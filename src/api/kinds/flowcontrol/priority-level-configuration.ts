@@ -10,7 +10,7 @@ import { conditionErrors } from "./condition-validation.ts"
 type Level = Served<IPriorityLevelConfiguration>
 type LevelSpec = NonNullable<Level["spec"]>
 
-/** By it an older version of the API says what this one says in a field. */
+/** The annotation that an older API version uses for a value that this version has in a field. */
 const zeroShares = "flowcontrol.k8s.io/v1beta3-preserve-zero-concurrency-shares"
 
 export const priorityLevelConfiguration = defineKind<Level>({
@@ -57,7 +57,7 @@ const everything = {
   limited: { nominalConcurrencyShares: 5, lendablePercent: 0, limitResponse: { type: "Reject" } },
 } as const
 
-/** Upstream: ValidatePriorityLevelConfigurationSpec, and the two levels that stay as they are. */
+/** Upstream: ValidatePriorityLevelConfigurationSpec, plus the fixed specs of the two mandatory levels. */
 function levelErrors(spec: LevelSpec, name: string): FieldError[] {
   const { type, limited, exempt } = spec
   const formOf = (level: LevelSpec): Json => internalForm("PriorityLevelConfigurationSpec", level)
@@ -150,7 +150,7 @@ function queuingErrors(
   ]
 }
 
-/** Whether a hash can tell all hands apart. */
+/** Whether the hash has enough bits to distinguish all shuffle-sharding hands. */
 function fitsHash(queues: number, handSize: number): boolean {
   let hands = 1n
   for (let dealt = 0; dealt < handSize && queues > 1; dealt++) {

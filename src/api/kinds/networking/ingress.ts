@@ -64,7 +64,9 @@ export const ingress = defineKind<Ingress>({
   },
 })
 
-/** Upstream: ValidateIngressSpec. What the old object had wrong of secrets and of rules for many hosts may stay. */
+/**
+ * Upstream: ValidateIngressSpec. Invalid secret names and wildcard host rules are tolerated if the old object had them.
+ */
 function specErrors({ rules = [], defaultBackend, tls = [], ingressClassName }: Spec, old: Spec = {}): FieldError[] {
   const secretErrors = (name: string | undefined, at: string): FieldError[] =>
     name ? malformed(at, name, isSubdomain) : []
@@ -161,7 +163,7 @@ function statusErrors(status: Ingress["status"], old: Ingress["status"]): FieldE
   })
 }
 
-/** The hosts of the first rules that name one. A rule more than are shown is told of, whether it names one or not. */
+/** The hosts of the first rules that have one. Any further rule is counted in "more", whether or not it has a host. */
 function hostsOf({ spec }: Ingress): string {
   const rules = spec?.rules ?? []
   const shown: string[] = []

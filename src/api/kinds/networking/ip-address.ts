@@ -10,7 +10,7 @@ import { nameColumn } from "../columns.ts"
 
 export type IPAddress = Served<IIPAddress>
 
-/** One address of a Service, taken by its name. */
+/** Reserves one Service address, which is the object's name. */
 export const ipAddress = defineKind<IPAddress>({
   kind: "IPAddress",
   group: "networking.k8s.io",

@@ -29,7 +29,7 @@ export const networkPolicy = defineKind<Policy>({
   validate: ({ spec }, old) => (spec ? specErrors(spec, old?.spec ? blocksOf(old.spec) : []) : []),
 })
 
-/** The rules of both directions, with the name of the field that holds the other side. */
+/** The ingress and egress rules, each with the name of its peer field. */
 const waysOf = ({
   ingress = [],
   egress = [],
@@ -43,7 +43,7 @@ const waysOf = ({
   ...egress.map(({ ports = [], to = [] }, i) => ({ at: `spec.egress[${i}]`, ports, peers: to, side: "to" })),
 ]
 
-/** Blocks that a policy has already: they may stay, however they are written. */
+/** The CIDRs that a policy already has. An update may keep them, even in a non-canonical form. */
 const blocksOf = (spec: Spec): string[] =>
   waysOf(spec).flatMap(({ peers }) =>
     peers.flatMap(({ ipBlock }) => (ipBlock ? [ipBlock.cidr, ...(ipBlock.except ?? [])] : [])),

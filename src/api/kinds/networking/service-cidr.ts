@@ -9,7 +9,7 @@ import { ageColumn, nameColumn } from "../columns.ts"
 
 export type ServiceCIDR = Served<IServiceCIDR>
 
-/** A range from which Services get their addresses. */
+/** A range from which cluster IPs are allocated. */
 export const serviceCidr = defineKind<ServiceCIDR>({
   kind: "ServiceCIDR",
   group: "networking.k8s.io",
@@ -39,7 +39,7 @@ function rangeErrors(cidrs: readonly string[]): FieldError[] {
   ]
 }
 
-// A second family may be added; nothing else changes.
+// A second family may be added, but nothing else may change.
 function changeErrors(cidrs: readonly string[], old: readonly string[]): FieldError[] {
   const text = "field is immutable"
   const kept = old.flatMap((cidr, i) =>

@@ -31,7 +31,7 @@ export const runtimeClass = defineKind<RuntimeClass>({
   },
 })
 
-/** Each of them once, however long it lasts. */
+/** Validates tolerations and rejects duplicates, ignoring tolerationSeconds. */
 function tolerationErrors(tolerations: Tolerations, at: string): FieldError[] {
   const keys = tolerations.map(({ key = "", operator = "", value = "", effect = "" }) =>
     [key, operator, value, effect].join(" "),

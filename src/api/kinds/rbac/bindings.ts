@@ -20,7 +20,7 @@ const group = "rbac.authorization.k8s.io"
 
 type Binding = Served<IRoleBinding>
 
-/** Of bindings in a namespace, and of those of the whole cluster. */
+/** The rules shared by RoleBindings and ClusterRoleBindings. */
 export const roleBindingRules = (isNamespaced: boolean): Rules<Binding> => ({
   defaults({ roleRef, subjects = [] }) {
     roleRef.apiGroup ||= group
@@ -61,7 +61,7 @@ const subjects = ({ subjects: all = [] }: RoleBinding, kind: string): string =>
     .map(({ namespace, name }) => (kind === "ServiceAccount" ? `${namespace ?? ""}/${name}` : name))
     .join(", ")
 
-/** Of a RoleBinding or a ClusterRoleBinding, as descriptions call them. */
+/** The columns of a RoleBinding or ClusterRoleBinding. `what` names the kind in their descriptions. */
 export const roleBindingColumns = (what: string): readonly ColumnOptions<RoleBinding>[] => [
   nameColumn,
   { name: "Role", of: ({ roleRef }) => `${roleRef.kind}/${roleRef.name}` },

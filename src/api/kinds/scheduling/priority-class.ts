@@ -9,7 +9,7 @@ export type PriorityClass = Served<IPriorityClass>
 
 const userMax = 1_000_000_000
 
-/** The classes that every server makes for the parts of a cluster itself. */
+/** The PriorityClasses that every API server creates for system components. */
 export const systemPriorityClasses: Readonly<Record<string, { readonly value: number; readonly description: string }>> =
   {
     "system-node-critical": {

@@ -43,7 +43,7 @@ export const csiDriver = defineKind<Driver>({
     })
   },
   prepareForCreate(draft) {
-    // Only changes are counted.
+    // A new CSIDriver has no generation. Only updates set it.
     delete draft.metadata.generation
     dropUnserved(draft)
   },
@@ -88,7 +88,7 @@ export const csiDriver = defineKind<Driver>({
   },
 })
 
-/** A 1.36 server knows this field and has it switched off. */
+/** This field is disabled in 1.36, so the server drops it. */
 function dropUnserved({ spec }: Driver): void {
   delete (spec as { preventPodSchedulingIfMissing?: boolean }).preventPodSchedulingIfMissing
 }

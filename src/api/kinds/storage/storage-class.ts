@@ -59,7 +59,7 @@ export const storageClass = defineKind<StorageClass>({
   },
 })
 
-/** Upstream: validateAllowedTopologies, which takes a term that says nothing for a duplicate of each of the terms. */
+/** Upstream: validateAllowedTopologies, which reports an empty term as a duplicate once for every term. */
 function topologiesErrors(topologies: readonly Topology[]): FieldError[] {
   const seen: Json[] = topologies.map(() => ({}))
   return topologies.flatMap(({ matchLabelExpressions = [] }, i) => {

@@ -49,7 +49,7 @@ function sourceErrors({ inlineVolumeSpec: inline, persistentVolumeName: name }: 
   return name ? [] : [required(`${at}.persistentVolumeName`, "must specify non empty persistentVolumeName")]
 }
 
-/** A volume that exists for its Pod alone says little more than its driver. */
+/** Validates an inline volume, which exists for one Pod and may specify little besides its CSI driver. */
 function inlineErrors(spec: NonNullable<Source["inlineVolumeSpec"]>, at: string): FieldError[] {
   const unwanted = (field: "claimRef" | "capacity" | "nodeAffinity" | "storageClassName"): FieldError[] =>
     spec[field] ? [forbidden(`${at}.${field}`, "may not be specified in the context of inline volumes")] : []

@@ -6,7 +6,7 @@ import { containersOf } from "./validate.ts"
 
 type Annotations = Readonly<Record<string, string>>
 
-/** Says what a LimitRange has given a Pod. */
+/** The annotation that records the defaults that a LimitRange set on a Pod. */
 export const limitedBy = "kubernetes.io/limit-ranger"
 export const mirrorAnnotation = "kubernetes.io/config.mirror"
 const deletionCost = "controller.kubernetes.io/pod-deletion-cost"
@@ -14,7 +14,9 @@ const appArmor = "container.apparmor.security.beta.kubernetes.io/"
 const seccomp = "seccomp.security.alpha.kubernetes.io/pod"
 const containerSeccomp = "container.seccomp.security.alpha.kubernetes.io/"
 
-/** Annotations that mean something to Pods. Upstream: core validation's ValidatePodSpecificAnnotations. */
+/**
+ * Validates the annotations that have a meaning for Pods. Upstream: core validation's ValidatePodSpecificAnnotations.
+ */
 export function validatePodAnnotations(annotations: Annotations, spec: PodSpec, path: string): FieldError[] {
   const errors: FieldError[] = []
   const mirror = annotations[mirrorAnnotation]
@@ -51,7 +53,10 @@ function appArmorErrors(key: string, value: string, spec: PodSpec, path: string)
     : [...errors, invalid(`${path}[${key}]`, value, `invalid AppArmor profile name: ${JSON.stringify(value)}`)]
 }
 
-/** Where a profile is given both by annotation and by field, they must say the same; checked when a Pod or template is made. */
+/**
+ * A profile that is set by both an annotation and a field must match. This is checked when a Pod or template is
+ * created.
+ */
 export function profileMismatches(annotations: Annotations, spec: PodSpec, path: string): FieldError[] {
   const { seccompProfile: ofPod, appArmorProfile: armorOfPod } = spec.securityContext ?? {}
   const errors = mismatch(
@@ -106,7 +111,7 @@ function mismatch(
   return [forbidden(`${path}.localhostProfile`, `${what} profile in annotation and field must match`)]
 }
 
-/** AppArmor and mirror annotations stay as the Pod was made with. */
+/** AppArmor and mirror annotations are immutable. */
 export function validateAnnotationChange(annotations: Annotations, old: Annotations, path: string): FieldError[] {
   const errors: FieldError[] = []
   const kept = (key: string): string | undefined =>

@@ -4,7 +4,7 @@ import { ageColumn, ageOf, nameColumn, wide } from "../../columns.ts"
 import type { ContainerStatus, Pod } from "./types.ts"
 import { isSidecar } from "./types.ts"
 
-/** What `kubectl get pods` shows. Upstream: pkg/printers/internalversion's printPod. */
+/** The columns of `kubectl get pods`. Upstream: pkg/printers/internalversion's printPod. */
 export const podColumns: readonly ColumnOptions<Pod>[] = [
   nameColumn,
   {
@@ -26,21 +26,21 @@ export const podColumns: readonly ColumnOptions<Pod>[] = [
 interface Summary {
   ready: number
   total: number
-  /** One word for the Pod's state: the phase, or what holds it up. */
+  /** The STATUS column: the phase, or the reason that the Pod is blocked. */
   reason: string
   restarts: number
-  /** When a container last ended before it was started again; "" if never. */
+  /** When a restarted container last terminated, or "" if none has. */
   lastRestart: string
 }
 
-/** Three columns ask for it, of Pods that are listed again and again. */
+/** Cached because three columns use it, and Pods are listed repeatedly. */
 const summaries = new WeakMap<Pod, Summary>()
 
 function summary(pod: Pod): Summary {
   const known = summaries.get(pod)
   if (known) return known
   const made = summaryOf(pod)
-  // What can still change is not remembered.
+  // Only frozen Pods can be cached.
   if (Object.isFrozen(pod)) summaries.set(pod, made)
   return made
 }

@@ -20,7 +20,7 @@ import { validateSecurity } from "./security.ts"
 import type { Container, EphemeralContainer, PodSpec, Volume } from "./types.ts"
 import { isSidecar } from "./types.ts"
 
-/** What rules of a container may know of its Pod. */
+/** The parts of a Pod that container validation needs. */
 export interface ContainerContext {
   readonly spec: PodSpec
   readonly volumes: ReadonlyMap<string, Volume>
@@ -99,7 +99,7 @@ const ephemeralOrder = [
   "lifecycle",
 ]
 
-/** Debugging containers, which come late and hold nothing. */
+/** Validates ephemeral containers, which are added later for debugging and cannot have ports or resources. */
 export function validateEphemeralContainers(
   list: readonly EphemeralContainer[],
   context: ContainerContext,
@@ -130,7 +130,7 @@ export function validateEphemeralContainers(
   })
 }
 
-/** In Pods, though not in templates, an image's name is not padded. */
+/** An image name must not have surrounding whitespace. This is checked in Pods but not in templates. */
 export const imagePadding = ({ image = "" }: Container, at: string): FieldError[] =>
   image === image.trim() ? [] : [invalid(`${at}.image`, image, "must not have leading or trailing whitespace")]
 
@@ -193,7 +193,7 @@ function hostPortConflicts(list: readonly Container[], path: string): FieldError
 
 const actions = ["Restart", "RestartAllContainers"]
 
-/** Since 1.35 a container may have a restart policy of its own, and rules by exit code. */
+/** Since 1.35 a container may have its own restart policy, and restart rules by exit code. */
 function restartErrors({ restartPolicy, restartPolicyRules: rules = [] }: Container, at: string): FieldError[] {
   const errors: FieldError[] = []
   if (restartPolicy === undefined) {

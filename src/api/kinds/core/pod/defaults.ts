@@ -5,7 +5,7 @@ import type { ResourceList } from "../../../rules/resources.ts"
 import { isSidecar } from "./types.ts"
 import type { Container, EphemeralContainer, Pod, PodSpec, Probe, Volume } from "./types.ts"
 
-/** Defaults that Pods have and templates have not: what a template leaves open, each Pod made of it fills anew. */
+/** Defaults that apply to Pods but not to templates. Each Pod created from a template gets them separately. */
 export function podDefaults(draft: Pod): void {
   draft.spec ??= { containers: [] }
   draft.status ??= {}
@@ -19,7 +19,7 @@ export function podDefaults(draft: Pod): void {
   spec.enableServiceLinks ??= true
   if (spec.hostNetwork)
     for (const port of containers.flatMap(({ ports }) => ports ?? [])) port.hostPort ||= port.containerPort
-  // Addresses have a singular and a plural form; the singular wins where they differ.
+  // podIP and podIPs are two forms of one field. The singular wins if they differ.
   if (status.podIP && status.podIP !== status.podIPs?.[0]?.ip) status.podIPs = [{ ip: status.podIP }]
   if (status.podIPs?.[0]?.ip) status.podIP = status.podIPs[0].ip
 }
@@ -55,7 +55,7 @@ function containerDefaults(container: Container | EphemeralContainer): void {
     if (handler?.httpGet) httpDefaults(handler.httpGet)
 }
 
-/** "latest" without tag and digest; "" with a digest alone. */
+/** An image's tag: "latest" if it has neither tag nor digest, and "" if it has only a digest. */
 function tagOf(image: string): string {
   const [name = "", digest] = image.split("@")
   const colon = name.lastIndexOf(":")
@@ -110,7 +110,7 @@ const driverDefaults: Readonly<Record<string, Readonly<Record<string, unknown>>>
 
 const podLevel = (name: string): boolean => name === "cpu" || name === "memory" || isHugePages(name)
 
-// Requests of the whole Pod come from its containers where it limits itself, else from the limits.
+// If Pod-level limits are set, Pod-level requests default to the containers' total, or else to those limits.
 function podLevelResources(spec: PodSpec): void {
   const { resources } = spec
   if (!resources) return
@@ -126,7 +126,7 @@ function podLevelResources(spec: PodSpec): void {
   resources.requests = { ...Object.fromEntries(limited), ...Object.fromEntries(asked), ...resources.requests }
 }
 
-/** What all containers need together: the running ones' sum, or more where an init container needs more for a while. */
+/** The Pod's total: the sum of its containers and sidecars, or the peak during initialization if that is higher. */
 export function total(spec: PodSpec, list: "requests" | "limits"): ResourceList {
   const of = (container: Container): ResourceList => container.resources?.[list] ?? {}
   let sum = (spec.containers ?? []).map(of).reduce((a, b) => combine(a, b, addQuantity), {})

@@ -79,7 +79,7 @@ const convertible = new Set([
 ])
 const subscripted = ["metadata.annotations", "metadata.labels"]
 
-/** A field of the Pod, as the downward API offers it: `metadata.name`, `metadata.labels['key']`. */
+/** Validates a downward API field reference, such as `metadata.name` or `metadata.labels['key']`. */
 export function validateFieldRef(
   ref: NonNullable<Source["fieldRef"]>,
   fields: readonly string[],
@@ -130,7 +130,7 @@ const divisors: readonly (readonly [fields: RegExp, allowed: string, text: strin
   ],
 ]
 
-/** An amount of a container; in volumes the container must be named. */
+/** Validates a reference to a container's request or limit. In volumes the container must be named. */
 export function validateResourceRef(
   ref: NonNullable<Source["resourceFieldRef"]>,
   path: string,

@@ -7,8 +7,9 @@ interface Term {
 }
 
 /**
- * Puts the values of the Pod's own labels into selectors that name only keys (`matchLabelKeys`, `mismatchLabelKeys`), once, when the Pod
- * is made: so that the scheduler compares Pods of one revision. Upstream: KEPs 3243 and 3633.
+ * Adds the values of the Pod's own labels to selectors that list only keys (`matchLabelKeys`, `mismatchLabelKeys`).
+ * This happens once, on creation, so that the scheduler compares Pods of the same revision. Upstream: KEPs 3243 and
+ * 3633.
  */
 export function resolveLabelKeys({ metadata, spec }: Pod): void {
   const { labels = {} } = metadata

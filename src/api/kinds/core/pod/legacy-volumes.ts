@@ -6,7 +6,7 @@ import type { Volume } from "./types.ts"
 
 type Source = Readonly<Record<string, unknown>>
 
-/** Fields that must say something, by volume source: all that most of the old drivers ask for. */
+/** The required fields of each volume source. Most legacy drivers validate nothing else. */
 const needed: Readonly<Record<string, readonly string[]>> = {
   gitRepo: ["repository"],
   gcePersistentDisk: ["pdName"],
@@ -30,7 +30,7 @@ const details: Readonly<Record<string, string>> = {
   "quobyte.registry": "must be a host:port pair or multiple pairs separated by commas",
 }
 
-/** The rules of volume sources that nobody should use any more. Nothing here mounts them. */
+/** Validates legacy volume sources. The simulator never mounts them. */
 export function legacyVolumeErrors(volume: Volume, source: string, at: string): FieldError[] {
   const value = (volume as unknown as Record<string, Source | undefined>)[source] ?? {}
   const path = `${at}.${source === "gcePersistentDisk" ? "persistentDisk" : source}`

@@ -6,7 +6,7 @@ import type { Container, Volume } from "./types.ts"
 type Mount = NonNullable<Container["volumeMounts"]>[number]
 type Volumes = ReadonlyMap<string, Volume>
 
-/** Upstream: core validation's ValidateVolumeMounts (whose paths of some fields leave the index out). */
+/** Upstream: core validation's ValidateVolumeMounts, which omits the index from some field paths. */
 export function validateMounts(container: Container, volumes: Volumes, path: string): FieldError[] {
   const paths = new Set<string>()
   const devices = container.volumeDevices ?? []
@@ -62,7 +62,7 @@ function recursiveErrors({ recursiveReadOnly: mode, readOnly, mountPropagation }
   ]
 }
 
-/** Raw block devices: only claims can be such. */
+/** Validates raw block devices, which must be backed by claims. */
 export function validateDevices(container: Container, volumes: Volumes, path: string): FieldError[] {
   const [names, paths] = [new Set<string>(), new Set<string>()]
   const mounts = container.volumeMounts ?? []

@@ -51,7 +51,7 @@ export function validateAffinity(affinity: Affinity, path: string): FieldError[]
   return errors
 }
 
-/** Terms of which one must hold. */
+/** Validates a node selector, whose terms are ORed. */
 export function validateNodeSelector(
   selector: { nodeSelectorTerms?: readonly NodeTerm[] },
   path: string,
@@ -91,7 +91,7 @@ function podTermErrors(term: PodTerm, path: string): FieldError[] {
   ]
 }
 
-// The server itself adds an expression per key to the selector; a second one on the same key came from the author.
+// The server adds one expression per key to the selector, so a second one for the same key came from the user.
 function labelKeyErrors(
   match: readonly string[],
   mismatch: readonly string[],

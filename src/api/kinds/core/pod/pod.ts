@@ -47,7 +47,7 @@ export const pod = defineKind<Pod>({
   defaults: podDefaults,
   keepsStatusOnCreate: true,
   prepareForCreate(draft) {
-    // As upstream's GetPodQOS: what the body says of its class is believed.
+    // As in upstream's GetPodQOS, a QoS class in the body is trusted.
     draft.status = { phase: "Pending", qosClass: draft.status?.qosClass || qosClassOf(draft.spec) }
     if (draft.spec.schedulingGates?.length) {
       draft.status.conditions = [
@@ -61,7 +61,7 @@ export const pod = defineKind<Pod>({
     }
     resolveLabelKeys(draft)
   },
-  // A Pod that no kubelet has taken up, or that has ended, need not wait, whatever is asked.
+  // Restricts an update to the fields that its subresource may change.
   prepareForUpdate(draft, old, { subresource }) {
     if (subresource === "status") {
       delete draft.metadata.deletionTimestamp
@@ -69,14 +69,14 @@ export const pod = defineKind<Pod>({
       else delete draft.metadata.ownerReferences
       if (old.metadata.deletionTimestamp) draft.metadata.deletionTimestamp = old.metadata.deletionTimestamp
       if (!draft.status.qosClass && old.status.qosClass) draft.status.qosClass = old.status.qosClass
-      // Digests of images that are volumes are behind a gate that is off in 1.36.
+      // Digests of image volumes are behind a feature gate that is off in 1.36.
       for (const list of ["containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses"] as const) {
         for (const { volumeMounts = [] } of draft.status[list] ?? [])
           for (const mount of volumeMounts) delete mount.volumeStatus
       }
     }
     if (subresource === "resize") keepAllButSizes(draft, old)
-    // Only the two subresources change what they are for.
+    // The resize and ephemeralcontainers subresources change only their own fields.
     if (subresource === "ephemeralcontainers")
       draft.spec = { ...old.spec, ephemeralContainers: draft.spec.ephemeralContainers ?? [] }
     if (subresource !== "status") draft.status = old.status
@@ -121,7 +121,7 @@ export const pod = defineKind<Pod>({
       : (requested ?? spec.terminationGracePeriodSeconds ?? 30),
 })
 
-/** Why nothing of a Pod can be resized, whatever is asked. */
+/** The error for Pods that can never be resized: static Pods and Windows Pods. */
 function neverResized({ metadata, spec }: Pod): FieldError[] | undefined {
   const kind =
     metadata.annotations?.[mirrorAnnotation] !== undefined

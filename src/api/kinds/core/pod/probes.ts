@@ -6,13 +6,13 @@ import type { Container, Probe } from "./types.ts"
 type Lifecycle = NonNullable<Container["lifecycle"]>
 type Handler = Pick<Probe, "exec" | "httpGet" | "tcpSocket" | "grpc"> & { sleep?: { seconds: number } }
 
-/** A port by number or by the name that a container gives it. */
+/** Validates a port number or a named container port. */
 export const portOrName = (path: string, port: number | string | undefined): FieldError[] =>
   typeof port === "string"
     ? malformed(path, port, isPortName)
     : isPortNumber(port ?? 0).map((why) => invalid(path, port ?? 0, why))
 
-/** Exactly one way of asking or acting. Upstream: core validation's validateHandler. */
+/** Requires exactly one handler type. Upstream: core validation's validateHandler. */
 function validateHandler(handler: Handler, gracePeriod: number | undefined, path: string): FieldError[] {
   const errors: FieldError[] = []
   let given = 0
@@ -68,7 +68,7 @@ function validateProbe(probe: Probe, gracePeriod: number | undefined, path: stri
   ]
 }
 
-/** The three probes of a container that runs on. */
+/** Validates the three probes of a long-running container. */
 export function validateProbes(container: Container, gracePeriod: number | undefined, path: string): FieldError[] {
   const { livenessProbe, readinessProbe, startupProbe } = container
   const once = (probe: Probe | undefined, field: string): FieldError[] => {
@@ -90,7 +90,7 @@ export function validateProbes(container: Container, gracePeriod: number | undef
   return [...errors, ...once(startupProbe, "startupProbe")]
 }
 
-/** What runs after a container's start and before its stop. */
+/** Validates the postStart and preStop hooks. */
 export function validateLifecycle(lifecycle: Lifecycle, gracePeriod: number | undefined, path: string): FieldError[] {
   return (["postStart", "preStop"] as const).flatMap((field) => {
     const handler = lifecycle[field]

@@ -5,8 +5,8 @@ import type { PodSpec } from "./types.ts"
 const compute = ["cpu", "memory"] as const
 
 /**
- * Guaranteed: each container (or the Pod as a whole) limits CPU and memory and asks for as much. BestEffort: nobody asks for anything.
- * Burstable: the rest. Upstream: apis/core/helper/qos.
+ * Guaranteed: every container (or the Pod as a whole) has CPU and memory limits equal to its requests. BestEffort:
+ * there are no requests or limits. Burstable: everything else. Upstream: apis/core/helper/qos.
  */
 export function qosClassOf(spec: PodSpec): "Guaranteed" | "Burstable" | "BestEffort" {
   const parts = spec.resources

@@ -16,11 +16,13 @@ import type { Container, PodSpec } from "./types.ts"
 type Requirements = NonNullable<Container["resources"]>
 type NameRule = (name: string, path: string) => FieldError[]
 
-/** What a container asks for and may use at most. Upstream: core validation's ValidateContainerResourceRequirements. */
+/** Validates a container's requests and limits. Upstream: core validation's ValidateContainerResourceRequirements. */
 export const validateRequirements = (resources: Requirements, claims: readonly string[], path: string): FieldError[] =>
   requirementErrors(resources, containerResourceName, claims, path)
 
-/** The same for the Pod as a whole, which knows fewer resources and no claims, against the sum of its containers. */
+/**
+ * Validates Pod-level resources, also against the containers' total. They support fewer resource names and no claims.
+ */
 export function validatePodRequirements(
   spec: PodSpec,
   path: string,
@@ -137,7 +139,7 @@ function claimErrors(list: NonNullable<Requirements["claims"]>, known: readonly 
   return errors
 }
 
-/** Whether a container restarts when it is resized. */
+/** Validates the policy that decides whether a resize restarts a container. */
 export function validateResizePolicy(
   list: NonNullable<Container["resizePolicy"]>,
   podRestartPolicy: string | undefined,

@@ -9,7 +9,10 @@ type Resources = Container["resources"]
 
 const lists = ["containers", "initContainers"] as const
 
-/** Other containers than before are left for validation to refuse. Upstream: dropNonResizeUpdates. */
+/**
+ * Discards every spec change except resources and resize policies. A changed container list is left for validation to
+ * reject. Upstream: dropNonResizeUpdates.
+ */
 export function keepAllButSizes(draft: Pod, old: Pod): void {
   if (lists.some((list) => draft.spec[list]?.length !== old.spec[list]?.length)) return
   const { containers, initContainers, resources } = draft.spec
@@ -96,7 +99,7 @@ function containersErrors({ spec }: Pod, old: Pod): FieldError[] {
   ]
 }
 
-/** What runs once cannot run anew. */
+/** A regular init container runs only once, so a resize cannot restart it. */
 const restartErrors = ({ resizePolicy = [] }: Container, at: string): FieldError[] =>
   resizePolicy.flatMap(({ restartPolicy }) =>
     restartPolicy === "RestartContainer"
@@ -107,11 +110,11 @@ const restartErrors = ({ resizePolicy = [] }: Container, at: string): FieldError
 const isResizedAlone = (container: Container, before: Container): boolean =>
   formOf({ ...container, resources: withSizesOf(container.resources, before.resources) }) === formOf(before)
 
-/** Empty lists and none are the same. */
+/** A comparable form of a container, in which empty and absent collections are equal. */
 const formOf = (container: Container): string =>
   JSON.stringify(internalForm("Container", container as unknown as Json)).replaceAll(/\{\}|\[\]/g, "null")
 
-/** The CPU and memory of `before`, and all else of `now`. */
+/** The resources of `now`, with the CPU and memory of `before`. */
 function withSizesOf(now: Resources, before: Resources): NonNullable<Resources> {
   const merged = (list: "requests" | "limits"): ResourceList => {
     const { cpu: _, memory: __, ...rest } = now?.[list] ?? {}

@@ -207,7 +207,7 @@ const linuxOnly = {
   ],
 } as const
 
-/** What a Pod that names its operating system may not say, because it belongs to the other one. */
+/** Rejects fields that belong to another operating system than the one in `spec.os`. */
 export function validateOs(
   spec: PodSpec,
   containers: readonly (readonly [path: string, container: Container])[],

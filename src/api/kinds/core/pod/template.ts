@@ -8,7 +8,7 @@ import { podSpecDefaults } from "./defaults.ts"
 import type { PodTemplate } from "./types.ts"
 import { validatePodSpec } from "./validate.ts"
 
-/** Defaults of a template that a controller makes Pods of. */
+/** Applies the defaults of a controller's Pod template. */
 export function templateDefaults(template: PodTemplate | undefined): void {
   if (template?.spec) podSpecDefaults(template.spec)
 }
@@ -29,7 +29,7 @@ export function validateTemplate(template: PodTemplate | undefined, path: string
   ]
 }
 
-/** A template of Pods that run on for ever, for a controller that finds them by `selector`. */
+/** Validates a template of long-running Pods, for a controller that selects them with `selector`. */
 export function validateLastingTemplate(
   template: PodTemplate | undefined,
   selector: SelectorObject | undefined,
@@ -48,7 +48,7 @@ export function validateLastingTemplate(
 }
 
 function mismatch(template: PodTemplate | undefined, selector: SelectorObject | undefined, path: string): FieldError[] {
-  // No selector selects nothing; what the template says is then beside the point, and refused all the same.
+  // A missing selector matches nothing, so it is a mismatch whatever the template's labels are.
   const found = selector ? fromObject(selector) : undefined
   if (found && !found.ok) return []
   const labels = template?.metadata?.labels

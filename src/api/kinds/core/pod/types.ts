@@ -12,7 +12,7 @@ import type {
 } from "kubernetes-models/v1"
 import type { Served } from "../../../meta.ts"
 
-/** A Pod as the server holds it: both parts are always there. */
+/** A stored Pod, which always has both a spec and a status. */
 export type Pod = Served<Omit<IPod, "spec" | "status">> & { spec: PodSpec; status: PodStatus }
 export type PodSpec = IPodSpec
 export type PodStatus = IPodStatus
@@ -24,7 +24,7 @@ export type Probe = IProbe
 export type LifecycleHandler = ILifecycleHandler
 export type Volume = IVolume
 
-/** Whether it says that it can be sent requests. */
+/** Whether the Pod's Ready condition is True. */
 export const isReady = ({ status }: Pod): boolean =>
   status?.conditions?.some(({ type, status: is }) => type === "Ready" && is === "True") ?? false
 

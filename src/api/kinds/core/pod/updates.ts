@@ -21,7 +21,7 @@ const updatable = [
   "`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)",
 ].join(",")
 
-/** What an update may change of a Pod's spec: little. Upstream: core validation's ValidatePodUpdate. */
+/** Rejects changes to a Pod's spec, except to the few mutable fields. Upstream: core validation's ValidatePodUpdate. */
 export function specChangeErrors(spec: PodSpec, old: PodSpec): FieldError[] {
   const errors: FieldError[] = []
   for (const field of ["containers", "initContainers"] as const) {
@@ -86,7 +86,10 @@ function tolerationErrors(spec: PodSpec, old: PodSpec): FieldError[] {
   return validateTolerations(list, "spec.tolerations")
 }
 
-/** The new spec, with what may change as it was. While gated, a Pod's node selection may become narrower. */
+/**
+ * The new spec with its mutable fields reset to their old values. A Pod with scheduling gates may narrow its node
+ * selection.
+ */
 function withoutAllowed(spec: PodSpec, old: PodSpec): Readonly<Record<string, unknown>> {
   const images = (
     list: readonly Container[] | undefined,
@@ -110,7 +113,7 @@ function withoutAllowed(spec: PodSpec, old: PodSpec): Readonly<Record<string, un
   return munged
 }
 
-/** What is empty and what is not there are the same. */
+/** Compares specs, treating empty and absent fields as equal. */
 function isSameSpec(spec: Readonly<Record<string, unknown>>, old: PodSpec): boolean {
   const before = old as unknown as Record<string, unknown>
   const plain = (value: unknown): Json | undefined =>
@@ -195,7 +198,7 @@ function hostAddressErrors({ status }: Pod, old: Pod): FieldError[] {
   return [...differs, ...addressErrors("hostIPs", list, old.status.hostIPs ?? [])]
 }
 
-// A container that ended for good does not come back.
+// A terminated container may leave that state only if its restart policy allows it.
 function transitionErrors(
   list: readonly ContainerStatus[],
   old: readonly ContainerStatus[],
@@ -238,7 +241,7 @@ function userErrors(user: ContainerStatus["user"], { os }: PodSpec, path: string
   ]
 }
 
-/** Ephemeral containers are added and stay. */
+/** Ephemeral containers can be added, but not changed or removed. */
 export function ephemeralChangeErrors(pod: Pod, old: Pod): FieldError[] {
   if (old.metadata.annotations?.[mirrorAnnotation] !== undefined)
     return [forbidden("[]", "static pods do not support ephemeral containers")]

@@ -46,14 +46,14 @@ export function validatePodSpec(spec: PodSpec, podName: string, isPod: boolean, 
 const chosen = (path: string, value: string | undefined, supported: readonly string[]): FieldError[] =>
   value ? oneOf(path, value, supported) : [required(path)]
 
-/** Every container with its path, in the order in which rules visit them. */
+/** Every container with its path, in validation order. */
 export const containersOf = (spec: PodSpec, path: string): (readonly [path: string, container: Container])[] => [
   ...(spec.initContainers ?? []).map((container, i) => [`${path}.initContainers[${i}]`, container] as const),
   ...(spec.containers ?? []).map((container, i) => [`${path}.containers[${i}]`, container] as const),
   ...(spec.ephemeralContainers ?? []).map((container, i) => [`${path}.ephemeralContainers[${i}]`, container] as const),
 ]
 
-/** Fields that only have a format, or a range. */
+/** Validates the fields that need only a format or range check. */
 function plainErrors(spec: PodSpec, path: string): FieldError[] {
   const formatted = (
     field: "serviceAccountName" | "nodeName" | "hostname" | "subdomain" | "priorityClassName",
@@ -117,7 +117,7 @@ function claimErrors(list: NonNullable<PodSpec["resourceClaims"]>, path: string)
   })
 }
 
-// In a template an open host port is still to be filled in.
+// A template may leave hostPort unset, because each Pod defaults it.
 function hostPortErrors(spec: PodSpec, isPod: boolean, path: string): FieldError[] {
   return (spec.containers ?? []).flatMap(({ ports }, i) =>
     (ports ?? []).flatMap(({ hostPort = 0, containerPort }, j) => {
@@ -180,7 +180,7 @@ function hostUserErrors(spec: PodSpec, path: string): FieldError[] {
   ]
 }
 
-/** Windows containers that are processes of the host: all of a Pod's, or none. */
+/** Either all of a Pod's containers are Windows HostProcess containers, or none is. */
 function hostProcessErrors(spec: PodSpec, path: string): FieldError[] {
   const ofPod = spec.securityContext?.windowsOptions?.hostProcess
   const containers = containersOf(spec, path)

@@ -25,7 +25,7 @@ type Item = NonNullable<NonNullable<Volume["configMap"]>["items"]>[number]
 type File = NonNullable<NonNullable<Volume["downwardAPI"]>["items"]>[number]
 type Projection = NonNullable<NonNullable<Volume["projected"]>["sources"]>[number]
 
-// In the order in which the server looks at them; a second one is forbidden.
+// In the order in which the server checks them. Any source after the first is forbidden.
 const sources: readonly SourceName[] = [
   "emptyDir",
   "hostPath",
@@ -61,7 +61,7 @@ const sources: readonly SourceName[] = [
 
 export interface CheckedVolumes {
   readonly errors: FieldError[]
-  /** The volumes that are right, by name: what mounts may refer to. */
+  /** The valid volumes by name. Mounts may refer only to these. */
   readonly volumes: ReadonlyMap<string, Volume>
 }
 
@@ -218,7 +218,7 @@ function projectionErrors(list: readonly Projection[], path: string): FieldError
   })
 }
 
-// Upstream names the path of the whole projection for the token's path.
+// Upstream reports errors in the token's path under the field path of the whole projection.
 function tokenErrors(token: NonNullable<Projection["serviceAccountToken"]>, at: string, path: string): FieldError[] {
   const seconds = token.expirationSeconds ?? 0
   const field = `${at}.serviceAccountToken.expirationSeconds`

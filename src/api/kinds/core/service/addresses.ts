@@ -2,7 +2,7 @@ import type { IServiceSpec } from "kubernetes-models/v1"
 import { equalJson } from "../../../../base/json.ts"
 import type { Json } from "../../../../base/json.ts"
 
-/** clusterIP and the first of clusterIPs are one field in two forms; whoever wrote only one of them meant both. */
+/** Keeps clusterIP and clusterIPs[0] in sync, because a client may set only one of them. */
 export function normalizeClusterIps(spec: IServiceSpec, old?: IServiceSpec): void {
   if (!old) {
     if (spec.clusterIP && !spec.clusterIPs?.length) spec.clusterIPs = [spec.clusterIP]
@@ -20,8 +20,8 @@ const needsHealthPort = ({ type, externalTrafficPolicy }: IServiceSpec): boolean
   type === "LoadBalancer" && externalTrafficPolicy === "Local"
 
 /**
- * An update keeps what the server has handed out unless it says otherwise, and lets go of what the new type has no use for, if it left that
- * as it was. Upstream: the service registry's patchAllocatedValues and dropTypeDependentFields.
+ * Keeps the allocated addresses and ports that an update omits, and drops unchanged fields that the new type does not
+ * use. Upstream: the service registry's patchAllocatedValues and dropTypeDependentFields.
  */
 export function keepAllocated(spec: IServiceSpec, old: IServiceSpec): void {
   if (spec.type !== "ExternalName" && old.type !== "ExternalName") {
@@ -37,7 +37,7 @@ export function keepAllocated(spec: IServiceSpec, old: IServiceSpec): void {
   letGo(spec, old)
 }
 
-// Ports are known by their names; one that kept its number does not lend it to another.
+// Ports are matched by name. A node port that the update still uses is not given to another port.
 function keepNodePorts(spec: IServiceSpec, old: IServiceSpec): void {
   const before = old.ports ?? []
   const kept = new Set(

@@ -6,7 +6,7 @@ import { validateAddress } from "../../../rules/addresses.ts"
 
 const path = "spec.clusterIPs"
 
-/** A Service without an address of its own: its name stands for its Pods. */
+/** Whether a Service has no cluster IP, so that its name resolves to its Pods. */
 export const isHeadless = ({ clusterIPs }: ServiceSpec): boolean => clusterIPs?.length === 1 && clusterIPs[0] === "None"
 
 /** Upstream: core validation's ValidateServiceClusterIPsRelatedFields. */
@@ -50,7 +50,7 @@ function familyErrors(spec: ServiceSpec, ips: readonly string[], families: reado
   return errors
 }
 
-/** A primary address stays; a secondary one may come and go with its family. */
+/** The primary cluster IP is immutable. A secondary one may be added or removed with its family. */
 export function clusterIpChangeErrors(spec: ServiceSpec, old: ServiceSpec): FieldError[] {
   if (spec.type === "ExternalName" || old.type === "ExternalName") return []
   const errors =
@@ -80,7 +80,7 @@ function listErrors(
   const ips = spec.clusterIPs ?? []
   if (list.length < old.length && ips.length === 0)
     errors.push(invalid(`${field}[0]`, list, `primary ${what} can not be unset`))
-  // Upstream shows the addresses here, whichever list it looks at.
+  // Upstream prints the cluster IPs here, even when it is checking the families.
   if (list.length && old.length && list[0] !== old[0]) errors.push(invalid(`${field}[0]`, ips, once))
   if (list.length === 1 && old.length > 1 && spec.ipFamilyPolicy !== "SingleStack") {
     errors.push(

@@ -7,8 +7,8 @@ const policyPath = "spec.ipFamilyPolicy"
 const configured = "IPv4"
 
 /**
- * Says of which address families a Service is, from what its author said, in a cluster whose Services have IPv4 addresses only. Changes
- * `spec` in place; gives why it cannot be. Upstream: the service registry's initIPFamilyFields; runs before addresses are handed out.
+ * Sets a Service's IP families in place, for a cluster with IPv4 Services only, and returns any errors. It runs before
+ * addresses are allocated. Upstream: the service registry's initIPFamilyFields.
  */
 export function initializeFamilies(spec: ServiceSpec, old: ServiceSpec | undefined): FieldError[] {
   if (spec.type === "ExternalName") return []
@@ -20,7 +20,7 @@ export function initializeFamilies(spec: ServiceSpec, old: ServiceSpec | undefin
   const mixed = [...singleStackErrors(spec), ...inferFamilies(spec)]
   if (mixed.length > 0) return mixed
   if (nameOnly) {
-    // Its endpoints are its author's business, of whichever families.
+    // The user manages the endpoints of a headless Service without a selector, so any family is allowed.
     const [first = configured, ...more] = spec.ipFamilies ?? []
     spec.ipFamilies =
       more.length > 0 || spec.ipFamilyPolicy === "SingleStack"
@@ -53,7 +53,7 @@ function singleStackErrors({ ipFamilyPolicy, clusterIPs, ipFamilies }: ServiceSp
   ]
 }
 
-/** The families of the addresses that are asked for, where they are not said. */
+/** Infers missing IP families from the requested cluster IPs. */
 function inferFamilies(spec: ServiceSpec): FieldError[] {
   if (isHeadless(spec)) return []
   return (spec.clusterIPs ?? []).slice(spec.ipFamilies?.length ?? 0).flatMap((ip, i) => {

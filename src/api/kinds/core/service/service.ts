@@ -9,7 +9,7 @@ import { labelsCell } from "../../workload-columns.ts"
 export type Service = Served<IService>
 export type ServiceSpec = NonNullable<IService["spec"]>
 
-/** Addresses and ports are handed out by the API server between preparation and validation. */
+/** The API server allocates addresses and ports between preparation and validation. */
 export const service = defineKind<Service>({
   kind: "Service",
   version: "v1",
@@ -68,7 +68,7 @@ export const service = defineKind<Service>({
     subresource === "status" ? validateServiceStatus(object, old) : validateService(object, old),
 })
 
-/** Reachable from outside the cluster, by whichever way. */
+/** Whether the Service is reachable from outside the cluster. */
 const isExternal = ({ type, externalIPs }: ServiceSpec): boolean =>
   type === "LoadBalancer" || type === "NodePort" || (type === "ClusterIP" && (externalIPs?.length ?? 0) > 0)
 

@@ -219,7 +219,7 @@ function balancerChangeErrors(spec: ServiceSpec, old: ServiceSpec): FieldError[]
   return [...name, ...format, ...(moved ? [forbidden("spec.healthCheckNodePort", "field is immutable")] : [])]
 }
 
-/** What a load balancer reports of itself. */
+/** Validates a Service's load balancer status. */
 export function validateServiceStatus({ spec, status }: Service, old: Service | undefined): FieldError[] {
   const list = status?.loadBalancer?.ingress ?? []
   const path = "status.loadBalancer.ingress"
