@@ -8,7 +8,7 @@ export const pluginRegistry = "/var/lib/kubelet/plugins_registry"
 export const registrationOf = (driver: string): string => `${pluginRegistry}/${driver}-reg.sock`
 export type Registration = NodeDriver
 
-/** The binding at which a driver takes calls. */
+/** The binding on which a driver receives calls. */
 export const socketOf = (driver: string): string => `/var/lib/kubelet/plugins/${driver}/csi.sock`
 
 export interface RegistryChanged extends LocalNews {

@@ -1,6 +1,6 @@
 import { millis, type Micros } from "../base/time.ts"
 
-/** What the runtime's work takes. */
+/** The simulated durations of container runtime operations. */
 export interface Delays {
   readonly sandboxMicros: Micros
   readonly startMicros: Micros

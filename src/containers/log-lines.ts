@@ -7,7 +7,7 @@ import { logKey } from "./files/disk-layout.ts"
 import { stamps, type Log } from "./logs.ts"
 import { podIn } from "./runtime/records.ts"
 
-/** A line of a log: when its end was said or, as long as it has none, its last piece. */
+/** A log line. `at` is when it was completed, or when its last piece was written if it is incomplete. */
 interface Line {
   readonly at: Micros
   readonly pieces: readonly Piece[]
@@ -19,19 +19,19 @@ interface Piece {
   readonly text: string
 }
 
-/** What is wanted of a log. */
+/** Options for reading a log. */
 export interface LogPart {
-  /** Only whole lines that ended then or later, and before. */
+  /** Only complete lines that ended in [from, until). */
   readonly from?: Micros
   readonly until?: Micros
-  /** Only what was said then or later. */
+  /** Only lines written at or after this time. */
   readonly since?: Micros
   readonly tailLines?: number
   readonly timestamps?: boolean
   readonly limitBytes?: number
 }
 
-/** A part of what a container has said, and how many bytes that is. */
+/** Reads part of a container's log, and returns its text and size in bytes. */
 export function readLog(
   disk: Disk,
   container: string,
@@ -56,7 +56,7 @@ export function readLog(
   return { text, bytes }
 }
 
-/** So many bytes of a text, without the character that does not fit as a whole. */
+/** Truncates text to `bytes` bytes without splitting a character. */
 function cut(text: string, bytes: number): string {
   if (byteLength(text) <= bytes) return text
   let fits = ""
@@ -67,7 +67,7 @@ function cut(text: string, bytes: number): string {
   return fits
 }
 
-/** As runtimes write it before each line of a log: always nine digits. */
+/** The timestamp that runtimes write before each log line, always with nine fractional digits. */
 const nanoTime = (at: Instant): string => formatMicroTime(at).replace("Z", "000Z")
 
 /** The lines of a log, oldest first. */
@@ -97,7 +97,7 @@ const textOf = ({ pieces }: Line, epochMicros: number): string =>
 
 const months: readonly string[] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"]
 
-/** A text with the times that stand in it as marks. */
+/** Replaces the timestamp placeholders in a text. */
 export function stamped(text: string, at: Instant): string {
   const micro = formatMicroTime(at)
   const [year = "", month = "", day = "", clock = ""] = formatTime(at).split(/[-TZ]/)
@@ -115,13 +115,16 @@ export function stamped(text: string, at: Instant): string {
   return text.replace(/[\ue000-\ue006]/g, (stamp) => manners[stamp] ?? stamp)
 }
 
-/** The end of what a container has said, all lines with their ends. */
+/** The last lines of a container's log, each ending in a newline. */
 export function logTail(disk: Disk, container: string, tailLines: number, epochMicros: number): string {
   const { text } = readLog(disk, container, epochMicros, { tailLines })
   return text === "" || text.endsWith("\n") ? text : `${text}\n`
 }
 
-/** What the newest instance of a Pod's container has said on that host (or the one before it); undefined where there has been none. For whoever stands outside the simulation. */
+/**
+ * The log of the current or previous instance of a Pod's container on that host, or undefined if there is none. For use
+ * outside the simulation.
+ */
 export function containerLog(
   host: Host,
   pod: { readonly uid: string },

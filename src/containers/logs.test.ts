@@ -5,7 +5,7 @@ import type { Disk } from "../sim/types.ts"
 import { containerLog } from "./log-lines.ts"
 import { appendLog, stamps } from "./logs.ts"
 
-/** A disk that holds what is written, and the host that has it, with one container. */
+/** A fake disk, on a host with one container. */
 function disk(): {
   readonly disk: Disk
   readonly lines: () => readonly string[]
@@ -23,7 +23,7 @@ function disk(): {
   }
 }
 
-it("keeps what comes at a steady beat as one entry, and tells all of it in order of time", () => {
+it("stores a periodic line as one entry, and reads all lines in time order", () => {
   const { disk: own, lines, stored } = disk()
   for (let i = 0; i < 5; i++) {
     appendLog(own, "id", `${stamps.plain} live\n`, seconds(10 * i))
@@ -41,7 +41,7 @@ it("keeps what comes at a steady beat as one entry, and tells all of it in order
   ])
 })
 
-it("puts pieces of a line together, and is bounded: the oldest goes first", () => {
+it("joins the pieces of a line, and drops the oldest lines at the size limit", () => {
   const { disk: own, lines } = disk()
   appendLog(own, "id", "a", 1 as Micros)
   appendLog(own, "id", "b\n", 2 as Micros)

@@ -3,8 +3,9 @@ import type { Disk } from "../sim/types.ts"
 import { logKey } from "./files/disk-layout.ts"
 
 /**
- * What a container has said, on its node's disk, as the runtime keeps it: at most 256 kB, of which the oldest goes first (the real
- * one rotates files of 10 MiB). What is said at a steady beat, as a server's line for each probe, is one entry with a count.
+ * A container's log, which the runtime stores on the node's disk. It keeps the newest 256 kB; a real runtime rotates 10
+ * MiB files. A line that repeats at a fixed interval, such as a probe's access log line, is stored as one entry with a
+ * count.
  */
 export interface Log {
   readonly chars: number
@@ -15,22 +16,22 @@ interface Said {
   readonly at: Micros
   readonly text: string
   readonly count: number
-  /** Between two of them; 0 where there is one. */
+  /** The interval between repetitions, or 0 if there is only one. */
   readonly every: number
 }
 
 const logCharsMax = 256 * 1_024
 const chunkMax = 64
-/** So many of the last entries may go on with their beats side by side. */
+/** How many of the last entries can repeat at the same time, interleaved. */
 const beatsMax = 4
 
-/** Stand in a line for the time at which it is said, in the manners of servers. */
+/** Placeholders for a line's timestamp, in the formats that various servers use. */
 export const stamps = {
   /** 01/Jan/2026:12:00:00 +0000 */
   access: "\ue000",
   /** 2026/01/01 12:00:00 */
   error: "\ue001",
-  /** 2026-01-01T12:00:00Z, and with six digits behind the second */
+  /** 2026-01-01T12:00:00Z, and the same with six fractional digits */
   plain: "\ue002",
   micro: "\ue003",
   /** 2026-01-01 12:00:00.000 */
@@ -41,7 +42,7 @@ export const stamps = {
   milli: "\ue006",
 } as const
 
-/** Adds what a container says. Ends of lines are part of the text. */
+/** Appends a container's output to its log. The text includes its newlines. */
 export function appendLog(disk: Disk, container: string, text: string, at: Micros): void {
   if (text === "") return
   const key = logKey(container)
@@ -49,7 +50,7 @@ export function appendLog(disk: Disk, container: string, text: string, at: Micro
   const last = chunks.at(-1) ?? []
   const beating = goesOn(last, text, at)
   const begins = !beating && (last.length === 0 || last.length >= chunkMax)
-  // Frozen where it is made: nobody need look through all that was said before.
+  // Freeze as we build, so that the disk need not traverse the whole log to freeze it.
   const newest =
     beating ?? frozenWith(begins ? [] : last, begins ? 0 : last.length, Object.freeze({ at, text, count: 1, every: 0 }))
   disk.write(
@@ -58,14 +59,14 @@ export function appendLog(disk: Disk, container: string, text: string, at: Micro
   )
 }
 
-/** As `list.with`, also for the place behind its end. (That one takes many times as long on a frozen list.) */
+/** Like `list.with`, but it can also append. `with` is many times slower on a frozen list. */
 function frozenWith<T>(list: readonly T[], place: number, item: T): readonly T[] {
   const copy = [...list]
   copy[place] = item
   return Object.freeze(copy)
 }
 
-/** The chunk with one more of what was said before, where that comes at its beat. */
+/** If the text repeats a recent entry at its interval, returns the chunk with that entry's count incremented. */
 function goesOn(chunk: readonly Said[], text: string, at: Micros): readonly Said[] | undefined {
   for (let i = chunk.length - 1; i >= Math.max(0, chunk.length - beatsMax); i--) {
     const said = chunk[i] as Said
@@ -76,7 +77,7 @@ function goesOn(chunk: readonly Said[], text: string, at: Micros): readonly Said
   return undefined
 }
 
-/** Without its oldest part, where it has grown too long. */
+/** Drops the oldest lines until the log fits its size limit. */
 function bounded({ chars, chunks }: Log): Log {
   if (chars <= logCharsMax) return { chars, chunks }
   const [[first, ...others] = [], ...rest] = chunks

@@ -1,8 +1,8 @@
-// Who a container's process runs as and what it may do. Upstream: containerd's CRI plugin.
+// The user and privileges of a container's process. Upstream: containerd's CRI plugin.
 import { accountsOf, idOf, type Ownership, type User } from "../shell/permissions.ts"
 import { sysctlOf } from "./sysctls.ts"
 
-/** What the kubelet asks for, from the security contexts of the Pod and the container. */
+/** The kubelet's request, derived from the security contexts of the Pod and the container. */
 export interface SecurityRequest {
   readonly runAsUser?: number
   readonly runAsGroup?: number

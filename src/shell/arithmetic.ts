@@ -1,14 +1,17 @@
 import { unreachable } from "../base/assert.ts"
 import { Fatal, type Sum, type Text } from "./script.ts"
 
-/** What a sum reads and sets. */
+/** The shell operations that an arithmetic expression needs. */
 export interface Numbers {
   readonly text: (text: Text) => string
   readonly variable: (name: string) => string
   readonly assign: (name: string, value: number) => void
 }
 
-/** The value of an arithmetic expression, in whole numbers; see the POSIX shell's section 2.6.4. What is no number gives NaN; a division by zero ends the shell. */
+/**
+ * Evaluates an integer arithmetic expression (POSIX shell, section 2.6.4). A non-numeric operand gives NaN. Division by
+ * zero exits the shell.
+ */
 export function evaluate(sum: Sum, numbers: Numbers): number {
   switch (sum.type) {
     case "value":

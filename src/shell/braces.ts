@@ -1,10 +1,10 @@
 import { parse, type Word } from "unbash"
 import { NotSimulated } from "./script.ts"
 
-/** So many words at most come of one. */
+/** The maximum number of words that one word may expand to. */
 const wordsMax = 10_000
 
-/** The words that bash makes of one with braces, before anything else is expanded: `a{1..3}`, `{x,y}.yaml`. */
+/** Bash's brace expansion, which runs before all other expansions: `a{1..3}`, `{x,y}.yaml`. */
 export function unbraced(word: Word): readonly Word[] {
   const brace = word.parts?.find(({ type }) => type === "BraceExpansion")
   if (!brace) return [word]
@@ -20,7 +20,7 @@ function wordOf(text: string): readonly Word[] {
   return command?.type === "Command" ? command.args.filter((each): each is Word => each.type === "Word") : []
 }
 
-/** `{1..3}`, `{01..10..2}` or `{a..e}`, as texts. */
+/** Expands a sequence such as `{1..3}`, `{01..10..2}` or `{a..e}`. */
 function sequence(text: string): readonly string[] | undefined {
   const [, from = "", to = "", by] =
     /^\{(-?\d+)\.\.(-?\d+)(?:\.\.(-?\d+))?\}$/.exec(text) ??
@@ -41,7 +41,7 @@ function sequence(text: string): readonly string[] | undefined {
   })
 }
 
-/** What stands between commas that are neither quoted nor within braces of their own. */
+/** Splits at commas that are neither quoted nor inside nested braces. */
 function alternatives(text: string): readonly string[] {
   const pieces = text.match(/\\.|'[^']*'|"(?:\\.|[^"\\])*"|[^]/g) ?? []
   const found = [""]

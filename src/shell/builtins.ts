@@ -182,7 +182,7 @@ const cannotEnter: Readonly<
   bash: (path, isFile) => [1, `bash: cd: ${path}: ${isFile ? "Not a directory" : "No such file or directory"}\n`],
 }
 
-/** `cd -` goes back. */
+/** `cd`. `cd -` returns to the previous directory. */
 function changeDirectory(args: readonly string[], state: ShellState, files: ShellFiles): Did {
   const [word = "", ...more] = args.filter((arg) => !/^-[LP-]$/.test(arg))
   if (more.length > 0) return fails(state, "cd: too many arguments")

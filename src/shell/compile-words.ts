@@ -10,17 +10,17 @@ import { unreachable } from "../base/assert.ts"
 import { NotSimulated, type Operation, type Part, type Sum, type Text } from "./script.ts"
 import { descriptorPath } from "./variables.ts"
 
-/** Takes a script whose output a word needs, and gives the slot under which it will be kept. */
+/** Registers a command substitution, and returns the slot that will hold its output. */
 export type Capture = (script: ParsedScript) => number
 
-/** A word as parts that can be expanded again and again. */
+/** Compiles a word into parts that can be expanded repeatedly. */
 export function compileWord(word: Word, capture: Capture): Text {
   return word.parts
     ? word.parts.flatMap((part) => compilePart(part, capture, false))
     : [{ type: "text", text: word.value, quoted: /['"\\]/.test(word.text) }]
 }
 
-/** A "~" that begins a word, alone or before a slash, is the home of whoever asks. */
+/** Tilde expansion: a leading "~", alone or before a slash, becomes $HOME. */
 export function atHome(text: Text): Text {
   const [first, ...rest] = text
   if (first?.type !== "text" || first.quoted || !(first.text === "~" ? rest.length === 0 : first.text.startsWith("~/")))

@@ -25,15 +25,15 @@ import { atHome, compileSum, compileWord } from "./compile-words.ts"
 import type { Dialect } from "./state.ts"
 import { NotSimulated, type Assignment, type Redirect, type Script, type Step, type Text } from "./script.ts"
 
-/** How a script is read: whose words are used, and whether the commands of a pipe run at the same time, or each when the one before it has ended. */
+/** The shell dialect, and whether a pipeline's commands run concurrently or one after another. */
 export interface Reading {
   readonly dialect: Dialect
   readonly pipes: "together" | "in turn"
-  /** Whether whoever runs it can have commands go on beside the others (`&`). */
+  /** Whether the script's host supports background jobs (`&`). */
   readonly jobs?: boolean
 }
 
-/** Reads a script of a small shell; or says what is wrong with it, or is more than ours can do, as the shell would. */
+/** Compiles a shell script. Returns a shell-style error for invalid syntax or a feature that is not simulated. */
 export function compile(
   source: string,
   reading: Reading = { dialect: "sh", pipes: "in turn" },
@@ -63,9 +63,9 @@ interface Unit {
   readonly steps: Step[]
   slots: number
   loops: number
-  /** The loops around the present place, innermost last: the jumps that `continue` and `break` have left to be filled in. */
+  /** The enclosing loops, innermost last, with the `continue` and `break` jumps that still need their targets. */
   readonly around: { readonly continues: number[]; readonly breaks: number[]; readonly depth: number }[]
-  /** Above 0 within conditions. */
+  /** Greater than 0 inside conditions. */
   tested: number
 }
 
@@ -97,7 +97,7 @@ function andOr(unit: Unit, node: PipelineNode | AndOr): void {
   })
 }
 
-/** A step that is filled in when its target is known. */
+/** Adds a placeholder step, to be filled in once its jump target is known. */
 function hole(unit: Unit): number {
   return unit.steps.push({ type: "jump", target: 0 }) - 1
 }
@@ -117,7 +117,7 @@ function pipeline(unit: Unit, node: PipelineNode): void {
   }
 }
 
-/** Each command reads what the one before it has said. */
+/** Compiles a sequential pipeline, in which each command reads the previous one's captured output. */
 function inTurn(unit: Unit, { commands }: Pipeline): void {
   commands.forEach((each, i) => {
     const slot = unit.slots
@@ -189,13 +189,13 @@ function check(unit: Unit): void {
   if (unit.tested === 0) unit.steps.push({ type: "check" })
 }
 
-/** `codeIfEmpty` is the result where there is no expression. */
+/** `codeIfEmpty` is the exit code if there is no expression. */
 function calculation(unit: Unit, expression: ArithmeticExpression | undefined, codeIfEmpty = 0): void {
   const sum = expression && compileSum(expression, substitution(unit))
   unit.steps.push(sum ? { type: "calculate", sum } : { type: "code", code: codeIfEmpty })
 }
 
-/** What stands between `[[` and `]]`: words are not split there, and what is behind `==` is a pattern. */
+/** Compiles a `[[ … ]]` expression. Words are not split in it, and the right side of `==` is a pattern. */
 function question(unit: Unit, node: TestExpression): void {
   switch (node.type) {
     case "TestGroup":
@@ -249,7 +249,7 @@ function alike(unit: Unit, left: Word, right: Word, negated: boolean): void {
   )
 }
 
-/** What is set there is forgotten behind it. */
+/** Compiles a subshell, whose variable changes are discarded when it ends. */
 function within(unit: Unit, fill: () => void): void {
   const enters = hole(unit)
   fill()
@@ -291,11 +291,11 @@ function assignment(unit: Unit, { name, value, append = false, index }: ParsedAs
   return { type: "array", name, append, elements: value.elements.flatMap((word) => texts(unit, word)) }
 }
 
-/** What a word in a list stands for: several, where bash finds braces. */
+/** Compiles a word in a list. Bash's brace expansion can turn it into several. */
 const texts = (unit: Unit, word: Word): readonly Text[] =>
   (unit.reading.dialect === "bash" ? unbraced(word) : [word]).map((each) => text(unit, each))
 
-/** A word of a command, or one like `name=value`, whose value is a word of its own. */
+/** Compiles a command argument. In one like `name=value`, the value is compiled as a word of its own. */
 function argument(unit: Unit, word: Command["args"][number]): readonly Text[] {
   if (word.type === "Word") return texts(unit, word)
   if (word.value.type !== "Word" || word.index || word.append) throw new NotSimulated(word.text)
@@ -423,7 +423,7 @@ function repeat(unit: Unit, body: CompoundList, { test, exit, update }: LoopPart
   for (const jump of own.breaks) steps[jump] = { type: "jump", target: steps.length }
 }
 
-/** How many captures, redirections and subshells are open at the present place. */
+/** The number of captures, redirections and subshells open at the current step. */
 const depthOf = ({ steps }: Unit): number =>
   steps.reduce(
     (depth, { type }) =>

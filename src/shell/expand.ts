@@ -3,47 +3,50 @@ import { matches } from "./patterns.ts"
 import { Fatal, TooMuch, type Operation, type Part, type Sum, type Text } from "./script.ts"
 import type { ShellOption } from "./state.ts"
 
-/** What words are expanded with. Assigning is for ${NAME:=word} and arithmetic. */
+/** The shell state that word expansion uses. `assign` is for ${NAME:=word} and arithmetic. */
 export interface Surroundings {
   readonly variable: (name: string) => string | undefined
-  /** $1 and the following. */
+  /** The positional parameters, from $1. */
   readonly parameters: readonly string[]
   readonly options: readonly ShellOption[]
   readonly assign: (name: string, value: string) => void
   readonly unset: (name: string) => void
   readonly captured: (slot: number) => string
-  /** The names in a directory, for patterns. */
+  /** The names in a directory, for globbing. */
   readonly list: (directory: string) => readonly string[]
   readonly isDirectory: (path: string) => boolean
 }
 
-/** The most characters of a text, and of the words of one command together: a loop that doubles a variable has them soon. */
+/**
+ * The maximum length of a string, and of all the words of one command together. A loop that doubles a variable soon
+ * reaches it.
+ */
 const charactersMax = 1_000_000
 /** Replacing by pattern tries every substring, so it is limited to short values. */
 const replacedMax = 2_000
 
-/** The text that a word stands for where it stays one: values of variables, file names, patterns of `case`. */
+/** Expands a word without field splitting, as for variable values, file names and `case` words. */
 export const expandText = (text: Text, around: Surroundings): string =>
   text.reduce((all, part) => held(all + partText(part, around)), "")
 
-/** A pattern in which what is quoted stands for itself. */
+/** Expands a word to a pattern in which quoted parts match literally. */
 export const expandPattern = (text: Text, around: Surroundings): string =>
   text.map((part) => (part.quoted ? escaped(partText(part, around)) : partText(part, around))).join("")
 
-/** A text that a shell can hold; throws {@link TooMuch} where it is longer. */
+/** Returns the text, or throws {@link OutOfMemory} if it is too long. */
 export function held(text: string): string {
   if (text.length > charactersMax) throw new TooMuch()
   return text
 }
 
-/** The words that a word becomes: unquoted results are split by IFS, and patterns become the names that they match. */
+/** Expands a word to fields. Unquoted results are split by IFS, and globs become the paths that they match. */
 export const expandWords = (text: Text, around: Surroundings): readonly string[] =>
   fields(text, around).flatMap(({ text: word, pattern }) => {
     const paths = pattern === undefined || around.options.includes("noglob") ? [] : pathsLike(pattern, around)
     return paths.length > 0 ? paths : [word]
   })
 
-/** The name under which an element of an array is kept; the first one has the array's own. */
+/** The variable name that stores an array element. The first element uses the array's own name. */
 export const elementOf = (name: string, index: string): string => (index === "0" ? name : `${name}[${index}]`)
 
 export function elementsOf(name: string, around: Surroundings): readonly string[] {
@@ -65,7 +68,7 @@ export function calculate(sum: Sum, around: Surroundings): number {
 
 type Variable = Extract<Part, { readonly type: "variable" }>
 
-/** "@" or "*" if the part stands for all parameters or all elements of an array. */
+/** "@" or "*" if the part refers to all parameters or all elements of an array. */
 function spreadOf({ name, index }: Variable): string | undefined {
   const [only] = index ?? []
   const word = index?.length === 1 && only?.type === "text" ? only.text : name
@@ -97,7 +100,7 @@ function subscriptOf(text: Text, around: Surroundings): Sum {
 
 interface Field {
   text: string
-  /** The same with what is quoted escaped, where some of it may be a pattern. */
+  /** The text with its quoted parts escaped, if it contains a glob. */
   pattern: string | undefined
 }
 
@@ -138,7 +141,7 @@ function fields(text: Text, around: Surroundings): readonly Field[] {
     part.operation?.type !== "length" &&
     part.operation?.type !== "default" &&
     (spreadOf(part) === "@" || (spreadOf(part) === "*" && !part.quoted))
-  // "$@" without parameters is no word at all.
+  // "$@" without parameters expands to no word at all.
   const quotedList = text.some((part) => isList(part) && part.quoted)
   for (const part of text) {
     const values = isList(part) ? everyOf(part, around) : [partText(part, around)]
@@ -245,7 +248,7 @@ function rangeOf(
   return start < 0 ? [0, 0] : [start, count < 0 ? size + count : start + count]
 }
 
-/** ${NAME#pattern} and its kin: the shortest or the longest part that matches is taken from one end. */
+/** ${NAME#pattern} and its variants: removes the shortest or longest match from one end. */
 function trimmed(value: string, operator: string, pattern: string): string {
   const lengths = Array.from({ length: value.length + 1 }, (_, i) => i)
   const inOrder = operator.length === 2 ? lengths.toReversed() : lengths
@@ -257,7 +260,7 @@ function trimmed(value: string, operator: string, pattern: string): string {
   return front ? value.slice(length) : value.slice(0, value.length - length)
 }
 
-/** ${NAME/pattern/word} and its kin: the longest match at each place. */
+/** ${NAME/pattern/word} and its variants: replaces the longest match at each position. */
 function replaced(value: string, operator: string, pattern: string, word: string): string {
   if (operator === "/#" || operator === "/%") {
     const rest = trimmed(value, operator === "/#" ? "##" : "%%", pattern)

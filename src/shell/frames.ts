@@ -1,13 +1,13 @@
 import type { Script } from "./script.ts"
 import type { ShellState } from "./state.ts"
 
-/** The script that a shell is at: that of the function which was called last, or its own. */
+/** The script that a shell is running: the body of the innermost function call, or its own. */
 export function scriptOf({ frames }: ShellState, own: Script): Script {
   const call = frames.findLast(({ type }) => type === "call")
   return call?.type === "call" ? call.body : own
 }
 
-/** Closes what was opened last: what was changed for its time is as it was. */
+/** Closes the innermost frame, and restores the state that it had changed. */
 export function leave(state: ShellState): ShellState {
   const frame = state.frames.at(-1)
   const frames = state.frames.slice(0, -1)
@@ -29,12 +29,12 @@ export function leave(state: ShellState): ShellState {
   }
 }
 
-/** Closes all but so many. */
+/** Closes frames until only `count` are left. */
 export function within(state: ShellState, count: number): ShellState {
   let left = state
   while (left.frames.length > count) left = leave(left)
   return left
 }
 
-/** A shell that has left all that it was amid. */
+/** Closes all frames. */
 export const unwound = (state: ShellState): ShellState => within(state, 0)

@@ -1,6 +1,6 @@
 import { parse } from "unbash"
 
-/** Whether a line goes on: a quote, a block or a here-document is open, or a pipe waits for its other end. */
+/** Whether a command is incomplete: a quote, block or here-document is open, or a pipe has no right side yet. */
 export function isBegun(source: string): boolean {
   if (/(^|[^\\])(\\\\)*\\$/.test(source)) return true
   const script = parse(source)
@@ -13,7 +13,7 @@ export function isBegun(source: string): boolean {
 
 type Node = Readonly<Record<string, unknown>>
 
-/** What nodes read of the source only when they are asked for it, and so do not list among their own. */
+/** Node properties that the parser computes lazily, so `Object.keys` does not list them. */
 const lazy: readonly string[] = [
   "args",
   "redirects",
@@ -35,7 +35,7 @@ function nodesOf(value: unknown): readonly Node[] {
   return Array.isArray(value) ? inner : [value as Node, ...inner]
 }
 
-/** The same line with its aliases written out, as a shell reads it; each once. */
+/** Expands the aliases in a line, as a shell does. Each is expanded only once. */
 export function aliased(source: string, aliases: Readonly<Record<string, string>>): string {
   const places = new Map(
     nodesOf(parse(source)).flatMap(({ type, name }): readonly (readonly [pos: number, text: string])[] => {
@@ -51,7 +51,7 @@ export function aliased(source: string, aliases: Readonly<Record<string, string>
   return line
 }
 
-/** What an alias stands for, whose first word may be one, too. */
+/** Expands an alias, whose first word may itself be an alias. */
 function meant(word: string, aliases: Readonly<Record<string, string>>, seen: readonly string[]): string {
   const value = aliases[word] ?? word
   const first = /^\S+/.exec(value)?.[0] ?? ""

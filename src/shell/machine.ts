@@ -29,18 +29,18 @@ import {
 import { atExit, heeding, replaced } from "./traps.ts"
 import { assigned, environmentOf, expansionIn, localised, own, withDescriptors } from "./variables.ts"
 
-/** A command that somebody else is to run, and where what it says will go. */
+/** A command for the shell's host to run, and the destinations of its output. */
 export interface Wanted {
   readonly type: "command"
   readonly argv: readonly string[]
   readonly variables: Readonly<Record<string, string>>
-  /** What it reads, where that is not what the shell reads. */
+  /** Its redirected input. Undefined if it reads the shell's input. */
   readonly input: string | undefined
   readonly sinks: Sinks
   readonly tested: boolean
 }
 
-/** Commands that somebody else is to run at the same time; see {@link pipelineCode}. */
+/** Commands for the shell's host to run concurrently. See {@link pipelineCode}. */
 export interface WantedPipeline {
   readonly type: "pipeline"
   readonly stages: readonly Script[]
@@ -48,16 +48,22 @@ export interface WantedPipeline {
   readonly tested: boolean
 }
 
-/** Something that somebody else is to run beside the shell, which goes on when it was told how it is called ({@link begun}). */
+/**
+ * A background job for the shell's host to start. The shell continues once it has the job's number ({@link
+ * jobStarted}).
+ */
 export interface WantedJob {
   readonly type: "job"
   readonly body: Script
-  /** As it was written. */
+  /** The job's source text. */
   readonly text: string
   readonly sinks: Sinks
 }
 
-/** How far a shell has come: it wants a command, or more to read, or has ended. `said` is what goes to its own outputs. */
+/**
+ * The result of advancing a shell: it needs a command run or more input, or has exited. `output` is for its own stdout
+ * and stderr.
+ */
 export interface Progress {
   readonly state: ShellState
   readonly said: readonly Piece[]
@@ -69,11 +75,11 @@ export interface Progress {
     | { readonly type: "read" | "pause" }
 }
 
-/** So many steps without a command are made at once, or until so much is said; a loop that has none goes on a little later. */
+/** A shell pauses after this many steps without a command, or after this much output, so that a busy loop yields. */
 const stepsMax = 1_000
 const saidMax = 100_000
 
-/** Goes on until a command is wanted, or to the end. */
+/** Runs the script until it needs a command run, or ends. */
 export function advance(
   script: Script,
   before: ShellState,
@@ -96,19 +102,19 @@ export function advance(
   return { state, said, wants: { type: "pause" } }
 }
 
-/** The end of the script, or of a function, whose caller goes on. */
+/** Handles the end of the script, or returns from a function. */
 function atEnd(state: ShellState): Progress {
   const calls = state.frames.findLastIndex(({ type }) => type === "call")
   return calls < 0 ? { state, said: [], wants: { type: "exit", code: state.code } } : on(within(state, calls))
 }
 
-/** A shell that is about to end may have something left to do. */
+/** Runs the EXIT trap, if any, when the shell is about to exit. */
 function ending(progress: Progress): Progress {
   const left = progress.wants.type === "exit" ? atExit(progress.state, progress.wants.code) : undefined
   return left ? on(left, {}, progress.said) : progress
 }
 
-/** What a shell comes to; it ends where that is more than it can hold, or makes no sense. */
+/** Runs `go`, and turns a fatal error, such as running out of memory, into an exit. */
 function withinMemory(state: ShellState, go: () => Progress): Progress {
   try {
     return go()
@@ -186,7 +192,7 @@ function take(step: Step, state: ShellState, files: ShellFiles): Progress {
   }
 }
 
-/** What goes by words: loops over them, and which of several patterns one is like. */
+/** Executes the steps that work on words: `for` loops and pattern matches. */
 function choose(
   step: Extract<Step, { readonly type: "each" | "next" | "match" }>,
   state: ShellState,
@@ -330,7 +336,7 @@ function onlyAssigned(
   return finish(state, sinks, { code: substitutes ? state.code : 0, output: "", errors: "" }, tested, files)
 }
 
-/** `prefix` are the variables that were assigned in front of the command. */
+/** `prefix` holds the variable assignments in front of the command. */
 function run(
   argv: readonly string[],
   prefix: ShellState["variables"],
@@ -380,7 +386,7 @@ function promptFor(argv: readonly string[]): readonly Piece[] {
   return text === "" ? [] : [{ fd: 2, text }]
 }
 
-/** Functions may be called by functions so deep. */
+/** The maximum depth of function calls. */
 const callsMax = 200
 
 /** Enters a function or a sourced script, within whose frame its redirections hold. Without `args` it shares the caller's parameters. */
@@ -405,7 +411,7 @@ function called(
   }
 }
 
-/** Ends the shell; or, within parentheses or a substitution, what stands there. */
+/** Exits the shell, or only the innermost subshell or command substitution. */
 function exit(state: ShellState, code: number): Progress {
   const place = state.frames.findLastIndex(({ type }) => type === "scope")
   const scope = state.frames[place]
@@ -413,7 +419,7 @@ function exit(state: ShellState, code: number): Progress {
   return on(within(state, place + 1), { at: scope.end, code })
 }
 
-/** A command has ended: what it has said goes where it belongs. */
+/** Resumes a shell after a command has ended, writing the command's output to its sinks. */
 export function settle(
   state: ShellState,
   { sinks, tested, input }: Pick<Wanted, "sinks" | "tested"> & { readonly input?: string | undefined },
@@ -425,11 +431,11 @@ export function settle(
   return { ...next, state: deepFreeze(next.state) }
 }
 
-/** What was to run beside the shell runs, under that number (`$!`). */
+/** Records that a background job has started, and sets `$!` to its number. */
 export const begun = (state: ShellState, number: number): ShellState =>
   deepFreeze({ ...state, code: 0, variables: { ...state.variables, "!": String(number) } })
 
-/** A command that goes on has said something. */
+/** Writes output from a running command to its sinks. */
 export function utter(
   state: ShellState,
   sinks: Sinks,

@@ -1,9 +1,9 @@
-/** Whether a shell's pattern (* ? [abc] and \) stands for a whole text. Takes time by the product of their lengths, never more. */
+/** Whether a shell pattern (* ? [abc] and \) matches the whole text. Takes at most O(pattern length × text length). */
 export function matches(pattern: string, text: string): boolean {
   const pieces = piecesOf(pattern)
   let piece = 0
   let at = 0
-  /** The last star, and how far it has reached: what follows it is tried again from there. */
+  /** The last star and how far it has matched, for backtracking. */
   let star: { readonly piece: number; at: number } | undefined
   while (at < text.length) {
     const next = pieces[piece]
@@ -19,7 +19,7 @@ export function matches(pattern: string, text: string): boolean {
   return pieces.slice(piece).every((rest) => rest === "any")
 }
 
-/** What stands for one character, or for any number of them. */
+/** A matcher for one character, or "any" for a star. */
 type Piece = ((character: string) => boolean) | "any"
 
 function piecesOf(pattern: string): readonly Piece[] {
@@ -40,7 +40,7 @@ function piecesOf(pattern: string): readonly Piece[] {
   return pieces
 }
 
-/** "abc", "a-z" or "!a-z", as between brackets. A range whose ends are the wrong way round holds nothing. */
+/** Parses the inside of brackets: "abc", "a-z" or "!a-z". A reversed range matches nothing. */
 function oneOf(body: string): Piece {
   const negated = body.startsWith("!") || (body.startsWith("^") && body.length > 1)
   const set = negated ? body.slice(1) : body

@@ -55,7 +55,7 @@ export function statusOf(files: Files, path: string): FileStatus | undefined {
     : { isDirectory: false, mode: 0o644, uid: 0, gid: 0, sizeBytes: sizeOfText(text) }
 }
 
-/** Why `read` returned nothing, in the words of the C library. */
+/** The C library's message for why `read` returned nothing. */
 export function whyUnreadable(files: Files, path: string): string {
   if (files.isDirectory(path)) return "Is a directory"
   if (files.permissions?.stat(path)) return "Permission denied"
@@ -102,6 +102,6 @@ export function accountsOf(files: Pick<Files, "read">, database: "passwd" | "gro
 export const nameOf = (files: Pick<Files, "read">, database: "passwd" | "group", id: number): string | undefined =>
   accountsOf(files, database).find((account) => account.id === id)?.name
 
-/** The id that a name or number stands for; undefined for an unknown name. */
+/** The ID for a name or number. Undefined for an unknown name. */
 export const idOf = (files: Pick<Files, "read">, database: "passwd" | "group", word: string): number | undefined =>
   /^\d+$/.test(word) ? Number(word) : accountsOf(files, database).find(({ name }) => name === word)?.id

@@ -1,8 +1,14 @@
-/** A script made ready to run: steps with places to jump to, plain data that a world can keep. Places behind the end are the end. */
+/**
+ * A compiled script: a list of steps with jump targets, as plain data that can be checkpointed. A target past the end
+ * ends the script.
+ */
 export type Script = readonly Step[]
 
 export type Step =
-  /** A simple command; without words only its assignments. `tested`: a failure is part of a condition, and does not end the script. */
+  /**
+   * A simple command, or only assignments if it has no words. `tested` means that it is part of a condition, so a
+   * failure does not end the script.
+   */
   | {
       readonly type: "run"
       readonly words: readonly Text[]
@@ -11,22 +17,22 @@ export type Step =
       readonly tested: boolean
     }
   | { readonly type: "jump"; readonly target: number }
-  /** Goes on where the last command went as it should, else jumps. */
+  /** Jumps unless the last command's success equals `ok`. */
   | { readonly type: "unless"; readonly ok: boolean; readonly target: number }
   | { readonly type: "code"; readonly code: number | "negated" }
-  /** What is said from here to the matching close is kept under `slot`, for a substitution or as the input of the next command. */
+  /** Captures the output up to the matching close in `slot`, for a substitution or as the next command's input. */
   | { readonly type: "capture"; readonly slot: number }
-  /** From here to the matching close all commands are redirected so. */
+  /** Applies these redirections to all commands up to the matching close. */
   | { readonly type: "redirect"; readonly redirects: readonly Redirect[] }
   | { readonly type: "close" }
-  /** From here to the matching close what is kept under `slot` is read. */
+  /** Uses the contents of `slot` as the input up to the matching close. */
   | { readonly type: "feed"; readonly slot: number }
-  /** Variables that are set from here to the matching leave, which is at `end`, are forgotten there. */
+  /** Enters a subshell. Its variable changes are discarded at the matching leave, which is at `end`. */
   | { readonly type: "enter"; readonly end: number }
   | { readonly type: "leave" }
-  /** Commands that run at the same time, each of which reads what the one before it says. */
+  /** Commands that run concurrently, each reading the previous one's output. */
   | { readonly type: "pipeline"; readonly stages: readonly Script[]; readonly tested: boolean }
-  /** Something that goes on beside what follows it (`&`). */
+  /** A background job (`&`). */
   | { readonly type: "job"; readonly body: Script; readonly text: string }
   /** `((…))`: succeeds if the result is not 0. */
   | { readonly type: "calculate"; readonly sum: Sum }
@@ -34,13 +40,16 @@ export type Step =
   | { readonly type: "regex"; readonly word: Text; readonly expression: Text }
   /** Applies `set -e` to the code of a compound command. */
   | { readonly type: "check" }
-  /** Keeps the exit code, 0 or the time under `slot`; makes the kept code the present one; prints the time since the kept one. */
+  /**
+   * Saves the exit code, 0 or the time in `slot`; restores the saved code; or prints the time elapsed since the saved
+   * time.
+   */
   | { readonly type: "keep code" | "keep success" | "keep time" | "restore code" | "print time"; readonly slot: number }
   | { readonly type: "define"; readonly name: string; readonly body: Script }
-  /** `for`: takes the words, then one at a time until none is left. */
+  /** `for`: "each" expands the words, and "next" assigns one at a time until none is left. */
   | { readonly type: "each"; readonly loop: number; readonly words: readonly Text[] }
   | { readonly type: "next"; readonly loop: number; readonly name: string; readonly target: number }
-  /** `case`: goes on where the word matches one of the patterns, else jumps. */
+  /** `case`: continues if the word matches one of the patterns, and otherwise jumps. */
   | { readonly type: "match"; readonly word: Text; readonly patterns: readonly Text[]; readonly target: number }
 
 export type Assignment = { readonly name: string; readonly append: boolean } & (
@@ -56,7 +65,7 @@ export type Redirect = { readonly fd: number } & (
   | { readonly type: "same"; readonly as: number }
 )
 
-/** A word before it is expanded: its parts side by side. */
+/** An unexpanded word, as a list of parts. */
 export type Text = readonly Part[]
 
 export type Part =
@@ -72,7 +81,7 @@ export type Part =
   | { readonly type: "captured"; readonly slot: number; readonly quoted: boolean }
   | { readonly type: "sum"; readonly sum: Sum; readonly quoted: boolean }
 
-/** ${NAME:-word} and its kin; `length` is ${#NAME}. */
+/** A parameter expansion such as ${NAME:-word}. `length` is ${#NAME}. */
 export type Operation =
   | { readonly type: "default" | "remove"; readonly operator: string; readonly operand: Text }
   | { readonly type: "replace"; readonly operator: string; readonly pattern: Text; readonly replacement: Text }
@@ -99,10 +108,10 @@ export type Sum =
     }
   | { readonly type: "choice"; readonly test: Sum; readonly yes: Sum; readonly no: Sum }
 
-/** Something that no small shell of ours does: said as an error of syntax, so that it is not passed over. */
+/** A shell feature that is not simulated. It is reported as a syntax error, so that it is not silently skipped. */
 export class NotSimulated extends Error {}
 
-/** What a shell can't go on from: it says this, and ends. */
+/** An unrecoverable error. The shell prints its message and exits. */
 export class Fatal extends Error {
   readonly code: number
 
@@ -112,7 +121,7 @@ export class Fatal extends Error {
   }
 }
 
-/** More than a small shell can hold. */
+/** A value or call stack has exceeded the shell's limits. */
 export class TooMuch extends Fatal {
   constructor() {
     super("out of memory")

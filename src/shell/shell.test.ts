@@ -1,7 +1,10 @@
 import { describe, expect, it, test } from "vitest"
 import { advance, compile, newShell, settle, type Script, type ShellFiles } from "./index.ts"
 
-/** Runs a script with a few commands of its own; gives what it said and how it ended. Everything goes through JSON between two commands, as through a checkpoint. */
+/**
+ * Runs a script with a few fake commands, and returns its output and exit code. The state goes through JSON between
+ * commands, as it would through a checkpoint.
+ */
 function run(source: string, variables: Record<string, string> = {}, dialect: "sh" | "bash" = "sh"): string {
   const script = compile(source, { dialect, pipes: "in turn" })
   if ("error" in script) return script.error
@@ -139,14 +142,14 @@ const scripts: readonly (readonly [script: string, outcome: string])[] = [
 describe("a script", () => {
   test.each(scripts)("%s", (script, outcome) => expect(run(script, { L: "x y" })).toBe(outcome))
 
-  it("has arrays where the shell is bash", () => {
+  it("supports arrays in bash", () => {
     const script =
       'items=(foo "b a" $L); echo ${items[1]} ${items[$I]} ${#items[@]} $items; for i in "${items[@]}"; do echo "<$i>"; done'
     expect(run(script, { L: "x", I: "2" }, "bash")).toBe("b a x 3 foo\n<foo>\n<b a>\n<x>\n[0]")
     expect(run(script)).toBe('sh: syntax error: "(" is not simulated')
   })
 
-  it("has braces where the shell is bash", () => {
+  it("supports brace expansion in bash", () => {
     expect(
       run(
         "for i in {1..3}; do echo $i; done; echo a{b,'c d',{e,f}}$L {08..12..2} {c..a} '{1..2}' {1}",
@@ -158,7 +161,7 @@ describe("a script", () => {
     expect(run("echo {1..3}")).toBe("{1..3}\n[0]")
   })
 
-  it("that goes round for ever does not hold its host up", () => {
+  it("that loops forever yields to its host", () => {
     const files: ShellFiles = {
       read: () => undefined,
       list: () => [],
@@ -168,7 +171,7 @@ describe("a script", () => {
     expect(advance(compile("while X=1; do Y=2; done") as Script, newShell({}), files).wants.type).toBe("pause")
   })
 
-  it("that is none is refused with a word of syntax", () => {
+  it("with invalid syntax is rejected", () => {
     expect(compile("if true; then")).toMatchObject({ error: expect.stringMatching(/^sh: syntax error/) as string })
   })
 })

@@ -11,7 +11,7 @@ import {
   type Sinks,
 } from "./state.ts"
 
-/** Where a command's words go when it says nothing about it. */
+/** The sinks for a command that has no redirections of its own. */
 export function sinksOf(frames: readonly Frame[]): Sinks {
   let sinks: Sinks = { output: { type: "own", fd: 1 }, errors: { type: "own", fd: 2 } }
   for (const frame of frames) {
@@ -21,7 +21,10 @@ export function sinksOf(frames: readonly Frame[]): Sinks {
   return sinks
 }
 
-/** The same with a command's own redirections, in order; and its input, where that is among them, or why it can't be had. */
+/**
+ * Applies a command's redirections in order. Returns the new sinks, the redirected input if any, and an error if a file
+ * cannot be opened.
+ */
 export function applyRedirects(
   before: Sinks,
   redirects: readonly Redirect[],
@@ -54,7 +57,7 @@ export function applyRedirects(
       const exists = isSpecialFile(path) || (each.append && files.read(path) !== undefined)
       const refused = exists ? undefined : files.write(path, "")
       if (refused !== undefined) problem = unwritable[dialect](named, refused)
-      // What is there was wiped with the opening: whatever is said goes behind.
+      // Opening the file has already truncated it if required, so all output is appended.
       put(each.fd, { type: "file", path, append: true })
     }
   }
@@ -74,7 +77,7 @@ const unwritable: typeof unreadable = {
   bash: (name, why) => `bash: ${name}: ${why === "nonexistent directory" ? "No such file or directory" : why}`,
 }
 
-/** What files like these are: standard output, or standard error. */
+/** Special files that refer to standard output or standard error. */
 const outputs: Readonly<Record<string, 1 | 2>> = {
   "/dev/stdout": 1,
   "/dev/stderr": 2,
@@ -88,7 +91,7 @@ const outputOfFirst = /^\/proc\/1\/fd\/([12])$/
 const isSpecialFile = (path: string): boolean =>
   path === "/dev/null" || Object.hasOwn(outputs, path) || outputOfFirst.test(path)
 
-/** Brings words to their place: gives the frames with what they now hold, and what is for the shell's own output. */
+/** Writes text to a sink. Returns the updated frames, and any text for the shell's own output. */
 export function deliver(
   { frames, dialect }: Pick<ShellState, "frames" | "dialect">,
   sink: Sink,

@@ -2,7 +2,7 @@
 import { utf8ToBytes } from "@noble/hashes/utils.js"
 
 export interface TarEntry {
-  /** A directory's ends with a slash. */
+  /** A directory's name ends with a slash. */
   readonly name: string
   readonly mode: number
   readonly text: string
@@ -51,7 +51,7 @@ export function readTar(archive: string): readonly TarEntry[] | undefined {
     const start = at
     for (let left = bytes; left > 0 && at < archive.length; at++) {
       const code = archive.charCodeAt(at)
-      // Each half of a surrogate pair stands for two bytes.
+      // Each half of a surrogate pair counts as two bytes.
       left -= code < 0x80 ? 1 : code < 0x8_00 || (code >= 0xd8_00 && code <= 0xdf_ff) ? 2 : 3
     }
     return archive.slice(start, at)

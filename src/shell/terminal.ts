@@ -1,10 +1,14 @@
 import type { JsonObject } from "../base/json.ts"
 
-/** What is done at a terminal: the laptop's, or the console of a node. Inputs of a recording; `run` is what the outputs of a line will name. */
+/**
+ * User actions at a terminal, on the laptop or a node's console. They are recorded as inputs. `run` identifies the
+ * line, and appears in its outputs.
+ */
 export type TerminalInput =
   /**
-   * A line that is entered, in the shell of that name with its variables, folder and aliases, or in one of its own; `stdin` is all that it reads.
-   * `by`: the address of the process that enters it in place of a person, which is told when it ends.
+   * Enters a line. It runs in the named shell, with its variables, directory and aliases, or else in a new one. `stdin`
+   * is its complete input. `by` is the address of a process that enters it in place of a user, and is notified when it
+   * ends.
    */
   | {
       readonly type: "terminal/line"
@@ -16,45 +20,51 @@ export type TerminalInput =
     }
   /** Ctrl-C. */
   | { readonly type: "terminal/interrupt"; readonly run: string }
-  /** A text for the standard input of what runs, lines with their ends. */
+  /** Text for the running command's standard input, including newlines. */
   | { readonly type: "terminal/type"; readonly run: string; readonly text: string }
-  /** Ctrl-D: that input has ended. */
+  /** Ctrl-D: the end of that input. */
   | { readonly type: "terminal/eof"; readonly run: string }
-  /** The editor that was opened was closed: its text, or null where nothing was saved. */
+  /** The editor was closed. `text` is null if nothing was saved. */
   | { readonly type: "terminal/edited"; readonly run: string; readonly text: string | null }
-  /** The text of a URL that the page was asked for, or null if it has none. Recording it lets a replay do without the network. */
+  /**
+   * The contents of a URL that the page was asked to download, or null if it failed. Recording it lets a replay work
+   * offline.
+   */
   | { readonly type: "terminal/downloaded"; readonly run: string; readonly text: string | null }
 
-/** What a terminal says, in order. */
+/** A terminal's outputs, in order. */
 export type TerminalOutput =
   | { readonly type: "terminal/out"; readonly run: string; readonly stream: "stdout" | "stderr"; readonly text: string }
-  /** What became of a document of what was given to apply: the server's refusal, or null. */
+  /** The result for one document of an applied manifest: the server's error Status, or null. */
   | {
       readonly type: "terminal/document"
       readonly run: string
       readonly index: number
       readonly status: JsonObject | null
     }
-  /** An editor is to be opened on a text; what runs waits for `terminal/edited`. */
+  /** Opens an editor on a text. The command waits for `terminal/edited`. */
   | { readonly type: "terminal/edit"; readonly run: string; readonly name: string; readonly text: string }
-  /** What runs waits for `terminal/downloaded`. */
+  /** Requests a download. The command waits for `terminal/downloaded`. */
   | { readonly type: "terminal/download"; readonly run: string; readonly url: string }
-  /** What was printed so far is to be wiped off the screen. */
+  /** Clears the screen. */
   | { readonly type: "terminal/clear"; readonly run: string }
-  /** The line has ended; in a shell that has a name, where it is now. `lost`: the machine had no power, and has forgotten the shell. */
+  /**
+   * The line has ended. For a named shell, `directory` is its working directory. `lost` means that the machine lost
+   * power, and the shell with it.
+   */
   | {
       readonly type: "terminal/end"
       readonly run: string
       readonly exit: number
       readonly directory?: string
       readonly lost?: true
-      /** Background jobs that it started go on, and may print more under its name. */
+      /** Background jobs that it started are still running, and may print more under its name. */
       readonly jobs?: true
       /** Lines that were typed while it ran and that it did not read. They are the shell's next commands. */
       readonly unread?: string
     }
 
-/** Told to a process that has entered a line: it has ended, and this is the last that it complained of. */
+/** Sent to the process that entered a line when it ends. `errors` is the end of its standard error. */
 export interface LineEnded {
   readonly type: "line/ended"
   readonly run: string

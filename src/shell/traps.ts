@@ -2,7 +2,7 @@ import { compile } from "./compile.ts"
 import { unwound } from "./frames.ts"
 import type { ShellState } from "./state.ts"
 
-/** Signals by their numbers, as `kill -l` has them; 0 is the end of the shell itself. */
+/** Signal names by number, as in `kill -l`. 0 is the shell's own exit. */
 const signals: Readonly<Record<string, string>> = {
   0: "EXIT",
   1: "HUP",
@@ -17,14 +17,14 @@ const signals: Readonly<Record<string, string>> = {
 /** "TERM" for "15", "SIGTERM" and "term". */
 export const signalName = (word: string): string => signals[word] ?? word.toUpperCase().replace(/^SIG/, "")
 
-/** The number of a signal: a process that it ends has 128 more as its code. */
+/** A signal's number. A process that it terminates exits with 128 plus this number. */
 export const signalNumber = (name: string): number =>
   Number(Object.entries(signals).find(([, each]) => each === name)?.[0] ?? 0)
 
-/** Behind the end of every script. */
+/** A step index past the end of any script. */
 const end = Number.MAX_SAFE_INTEGER
 
-/** A shell goes on with what it was told to do when that signal comes, and then where it was; undefined where it was told nothing. */
+/** Enters the trap for a signal, after which the shell resumes where it was. Undefined if there is no trap. */
 function trapped(state: ShellState, signal: string): ShellState | undefined {
   const script = compile(state.traps[signal] ?? "", { dialect: state.dialect, pipes: "in turn", jobs: true })
   if (!state.traps[signal] || "error" in script) return undefined
@@ -36,7 +36,7 @@ function trapped(state: ShellState, signal: string): ShellState | undefined {
   }
 }
 
-/** A shell heeds the first signal that has come, between two commands. */
+/** Handles the first pending signal, between two commands. */
 export function heeding(state: ShellState): ShellState {
   const [signal, ...others] = state.signals
   if (signal === undefined) return state
@@ -44,7 +44,7 @@ export function heeding(state: ShellState): ShellState {
   return trapped(next, signal) ?? next
 }
 
-/** What a shell still has to do before it ends with that code (`trap … EXIT`); undefined where that is nothing. */
+/** Enters the EXIT trap before the shell exits with `code`. Undefined if there is none. */
 export function atExit(state: ShellState, code: number): ShellState | undefined {
   if (!state.traps["EXIT"]) return undefined
   const { EXIT: _, ...traps } = state.traps
@@ -52,5 +52,5 @@ export function atExit(state: ShellState, code: number): ShellState | undefined 
   return left && { ...left, traps }
 }
 
-/** A shell that gives its place to a command: it has nothing to do after it. */
+/** The state of a shell after `exec`, with nothing left to run. */
 export const replaced = (state: ShellState): ShellState => ({ ...unwound(state), at: end, traps: {} })

@@ -45,7 +45,7 @@ export function localised(state: ShellState, name: string): ShellState {
   return { ...state, frames: state.frames.with(place, { ...frame, locals }) }
 }
 
-/** What words are expanded with, and the state after the side effects of expanding them. */
+/** The context for expanding words, and the state after the side effects of expansion. */
 export function expansionIn(
   start: ShellState,
   files: ShellFiles,

@@ -8,56 +8,71 @@ import type { NetError } from "../net/sockets.ts"
 import type { Flow } from "../sim/flows.ts"
 import type { Body } from "../sim/types.ts"
 
-/** A server, and how it and its client prove to each other who they are. Who asks is in a request's headers, where it is not in the certificate. */
+/**
+ * A server and the TLS settings for connecting to it. The client's identity is in its certificate, or else in each
+ * request's headers.
+ */
 export interface Endpoint {
   /** "https://10.0.0.10:6443" */
   readonly server: string
-  /** The certificates (PEM) that its own must come from; the system's where it is left out. */
+  /** The CA certificates (PEM) to verify the server against. Defaults to the system's. */
   readonly authority?: string
-  /** Whatever certificate it has is good enough. */
+  /** Skips verifying the server's certificate. */
   readonly insecure?: true
-  /** The client's, as PEM. */
+  /** The client's certificate and key, in PEM. */
   readonly certificate?: { readonly cert: string; readonly key: string }
 }
 
-/** A request as a command makes it, and how long it waits for the answer where that is not as usual. */
+/** A command's HTTP request, with an optional timeout that overrides the default. */
 export type Request = Omit<HttpRequest, "user"> & { readonly endpoint: Endpoint; readonly withinMicros?: Micros }
 
-/** What came of a request: an answer, or why there is none. */
+/** A response, or a network error. */
 export type Outcome = HttpResponse | { readonly error: NetError }
 
-/** What a watch has told since it was last asked; "over" where it has ended or broken. */
+/** The watch events since the last read, or "over" if the watch has ended or broken. */
 export type Told = readonly WatchEvent[] | "over"
 
-/** What a command of a terminal asks of the world around it. Whoever drives it answers: answers.ts over the network, or at once who drives kubectl against a store that stands still. */
+/**
+ * The effects that a terminal command can yield. flow-driver.ts performs them over the simulated network. kubectl also
+ * has a driver that responds immediately, for example from a snapshot of the cluster.
+ */
 export type Ask =
   | { readonly type: "http"; readonly request: Request }
   | { readonly type: "out"; readonly stream: "stdout" | "stderr"; readonly text: string }
-  /** What came of one document of the text that was given: null where it went well. */
+  /** Reports the result for one document of the given manifest. `status` is null on success. */
   | { readonly type: "document"; readonly index: number; readonly status: Status | null }
   | { readonly type: "instant" }
-  /** Opens the one stream that a command may have open, of a watch or of a log; the outcome is its head. */
+  /** Opens a command's only stream, for a watch or a log. The result is its head. */
   | { readonly type: "watch"; readonly request: Request }
-  /** What it tells next, or nothing (an empty list) after that time. */
+  /** Reads the stream's next items. The result is an empty list on timeout. */
   | { readonly type: "next"; readonly withinMicros: Micros }
   | { readonly type: "unwatch" }
-  /** Sends up the open stream what a command reads: a text, which is all, or without one what is typed from now on, line by line, until its end. At a terminal (`tty`) Ctrl-C goes up, too. */
+  /**
+   * Sends the command's input on the open stream: `text` as the complete input or, if it is null, typed lines until end
+   * of input. With `tty`, Ctrl-C is sent too.
+   */
   | { readonly type: "upload"; readonly text: string | null; readonly tty?: boolean }
-  /** Sends one item up the open stream. */
+  /** Sends one item on the open stream. */
   | { readonly type: "send"; readonly item: object }
-  /** Listens on a loopback port; "next" then also tells of each {@link Connection}. The outcome is false if the port is in use, and null where there are no ports. */
+  /**
+   * Listens on a loopback port. "next" then also returns each {@link Connection}. The result is false if the port is in
+   * use, and null if the driver has no ports.
+   */
   | { readonly type: "listen"; readonly port: number }
-  /** Answers a connection, or closes it with null. */
+  /** Responds to a connection, or closes it if `result` is null. */
   | { readonly type: "reply"; readonly connection: Connection; readonly result: Body | null }
   | FileAsk
-  /** A variable of the shell that kubectl was called from; null where it is not set. */
+  /** Reads a variable of the calling shell. The result is null if it is not set. */
   | { readonly type: "variable"; readonly name: string }
-  /** What an earlier command has left in kubectl's cache folder, or null; and leaving something there. */
+  /** "recall" reads an entry of kubectl's cache directory, or null, and "remember" writes one. */
   | { readonly type: "recall"; readonly key: string }
   | { readonly type: "remember"; readonly key: string; readonly value: Json }
-  /** Lets the learner change a text in an editor; the outcome is the text as it was saved, or null where none can be opened. */
+  /** Opens a text in an editor. The result is the saved text, or null if no editor can be opened. */
   | { readonly type: "edit"; readonly name: string; readonly text: string }
-  /** Runs other commands of the same program beside each other, each with a stream of its own, and says what they say; the outcome is 0, or the code of the first that fails, which ends the others. */
+  /**
+   * Runs other commands of the same program concurrently, each with its own stream, and prints their output. The result
+   * is 0, or the exit code of the first to fail, which terminates the others.
+   */
   | { readonly type: "together"; readonly commands: readonly (readonly string[])[] }
 
 /** A request to a port on which a command listens. */
@@ -68,19 +83,22 @@ export interface Connection {
   readonly client: Pick<Exchange, "from" | "tag" | "passage">
 }
 
-/** Files where kubectl was called: paths as the command line has them. */
+/** File operations on the machine that runs the command. Paths are as given on the command line. */
 export type FileAsk =
-  /** The outcome is its text, or a problem. With `exact`, nothing is decoded and the outcome is a {@link FileContent}. */
+  /**
+   * Reads a file. The result is its text or a problem. With `exact`, nothing is decoded and the result is a {@link
+   * FileContent}.
+   */
   | { readonly type: "file"; readonly path: string; readonly exact?: true }
-  /** The outcome is the names in it in order, those of folders with a slash behind, or a problem. */
+  /** Lists a directory. The result is the sorted names, with a trailing slash for directories, or a problem. */
   | { readonly type: "folder"; readonly path: string }
-  /** Writes a file, and the folders above it; the outcome is null, or a problem. */
+  /** Writes a file, creating its parent directories. The result is null or a problem. */
   | { readonly type: "keep"; readonly path: string; readonly text: string }
 
-/** Whether a path is an address in the web, from which a file is read as from a disk. */
+/** Whether a path is a URL, which can be read like a file. */
 export const isUrl = (path: string): boolean => /^https?:\/\//.test(path)
 
-/** Why a file can't be had, in the system's words: "no such file or directory", "is a directory". */
+/** A file error, with the system's message: "no such file or directory", "is a directory". */
 export interface FileProblem {
   readonly problem: string
 }
@@ -114,7 +132,7 @@ export function* readFolder(path: string): Run<readonly string[] | FileProblem> 
   return (yield { type: "folder", path }) as readonly string[] | FileProblem
 }
 
-/** A wait "for ever" is one of a week. */
+/** The timeout for waiting "forever". */
 export const week = seconds(7 * 86_400)
 
 export function* nextOf(withinMicros: Micros): Run<Told> {

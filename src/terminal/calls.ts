@@ -6,7 +6,7 @@ import type { Terminal } from "./machine.ts"
 import type { Calling, TerminalState } from "./memory.ts"
 import type { ClientTls } from "../net/tls.ts"
 
-/** A command that has asked nothing yet. */
+/** The call state of a command that has made no request yet. */
 export const idle: Omit<Calling, "process"> = deepFreeze({
   connection: "",
   request: null,
@@ -22,13 +22,13 @@ export const idle: Omit<Calling, "process"> = deepFreeze({
   asked: 0,
 })
 
-/** Changes what is known of what a command has asked; nothing where it has ended. */
+/** Updates a command's call state. Does nothing if the command has ended. */
 export function note(state: TerminalState, flow: number, fields: Partial<Calling>): void {
   const calling = state.calls.get(flow)
   if (calling) state.calls.set(flow, Object.freeze({ ...calling, ...fields }))
 }
 
-/** A command has ended: nobody waits for answers, and its connection is closed. */
+/** Cancels an ended command's timers and closes its connection. */
 export function forgetCall(at: Terminal, flow: number): void {
   const calling = at.state.calls.get(flow)
   if (!calling) return
@@ -40,7 +40,7 @@ export function forgetCall(at: Terminal, flow: number): void {
 /** A terminal has no identity of its own: the credentials are in each request. */
 const nobody: User = deepFreeze({ name: "", groups: [] })
 
-/** A request as it travels. */
+/** Builds the HTTP request that is sent over the network. */
 export function payloadOf(request: Request): HttpRequest {
   const { endpoint, withinMicros: _timeout, ...sent } = request
   return {
@@ -51,7 +51,7 @@ export function payloadOf(request: Request): HttpRequest {
   }
 }
 
-/** Whether a connection to one can carry requests for the other. */
+/** Whether a connection to one endpoint can be reused for the other. */
 export const isSameEndpoint = (a: Endpoint | undefined, b: Endpoint): boolean =>
   a?.server === b.server &&
   a.insecure === b.insecure &&

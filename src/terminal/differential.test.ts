@@ -20,7 +20,7 @@ const scripts = readFileSync(new URL("differential.txt", import.meta.url), "utf8
   .filter((line) => line !== "" && !line.startsWith("#"))
 const usesJq = (script: string): boolean => /\bjq /.test(script)
 
-/** What real bash prints for each script, in the form in which a case sees it. One process runs them all. */
+/** Real bash's output for each script, in the form that the test cases compare. One process runs them all. */
 function realResults(all: readonly string[]): readonly string[] {
   const cwd = mkdtempSync(join(tmpdir(), "differential-"))
   try {

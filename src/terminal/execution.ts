@@ -1,7 +1,7 @@
 import type { ExecDown } from "../net/exec.ts"
 import { complain, nextOf, print, week, type Run } from "./asks.ts"
 
-/** Prints what a command in a container says over the stream that is open to it; gives how it ended, or "over" where the stream did first. */
+/** Prints the output of an exec from its open stream. Returns the exec's result, or "over" if the stream ends first. */
 export function* hearExecution(captured?: string[]): Run<Exclude<ExecDown, { readonly type: "out" }> | "over"> {
   for (;;) {
     const told = (yield* nextOf(week)) as unknown as readonly ExecDown[] | "over"

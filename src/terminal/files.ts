@@ -4,12 +4,12 @@ import type { Context } from "../sim/types.ts"
 import { isUrl, type FileAsk, type FileProblem } from "./asks.ts"
 import { accountFiles, modifiedKey, ownershipKey, permissionsOn } from "./permissions.ts"
 
-/** What may be on such a disk at most: files and folders, the characters of one, and of all together. */
+/** The disk's limits: the number of files and directories, the characters per file, and the total characters. */
 const filesMax = 1_000
 const charactersMax = 1_000_000
 const allMax = 10_000_000
 
-/** Folders that are always there. */
+/** Directories that always exist. */
 const system: readonly string[] = [
   "/",
   "/bin",
@@ -25,14 +25,14 @@ const system: readonly string[] = [
   "/var",
 ]
 
-/** A disk for whoever only looks at what it holds. */
+/** The part of a disk that listing needs. */
 type Listed = Pick<Context["disk"], "entries">
 
 const under = (disk: Listed, path: string): readonly (readonly [string, unknown])[] => [
   ...disk.entries(path === "/" ? "/" : `${path}/`, path === "/" ? "0" : `${path}0`),
 ]
 
-/** The folders of a machine, as seen from one of them. */
+/** A machine's directories, with paths relative to `directory`. */
 export function foldersOn(disk: Listed, directory: string): Pick<FileSystem, "isDirectory" | "list"> {
   const at = (path: string): string => tidy(absolute(directory, path))
   return {
@@ -41,7 +41,10 @@ export function foldersOn(disk: Listed, directory: string): Pick<FileSystem, "is
   }
 }
 
-/** The files of a machine that has no others than the learner's, as seen from a folder: on its disk a file is a text under its path, and an empty folder one under its path with a slash. */
+/**
+ * The file system of a machine that has only the learner's files, with paths relative to `directory`. A file is stored
+ * on the disk as text under its path, and an empty directory under its path plus a slash.
+ */
 export function filesOn(context: Context, directory: string): FileSystem {
   const { disk } = context
   const at = (path: string): string => tidy(absolute(directory, path))
@@ -64,7 +67,7 @@ export function filesOn(context: Context, directory: string): FileSystem {
       ? `No space left on device (at most ${filesMax} files and ${allMax} characters)`
       : undefined
   }
-  /** A folder whose last file goes stays. */
+  /** Keeps a directory when its last file is removed. */
   const keepFolderOf = (path: string): void => {
     const parent = path.slice(0, path.lastIndexOf("/"))
     if (parent !== "" && !isDirectory(parent)) disk.write(`${parent}/`, "")
@@ -120,7 +123,7 @@ function namesUnder(directory: string, entries: readonly (readonly [string, unkn
   return [...new Set(names)].toSorted()
 }
 
-/** What a command that is no shell's asks of files, in the words of Go's errors. */
+/** Performs a program's file operation. Errors use Go's wording. */
 export function answerFile(ask: FileAsk, files: FileSystem): string | readonly string[] | FileProblem | null {
   const absent: FileProblem = { problem: "no such file or directory" }
   switch (ask.type) {

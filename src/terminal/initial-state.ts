@@ -7,7 +7,7 @@ import { noFlows } from "../sim/flows.ts"
 import type { Context } from "../sim/types.ts"
 import type { TerminalState } from "./memory.ts"
 
-/** A terminal at which nobody has done anything. `config`: the routes that its machine has besides its own network's. */
+/** The initial state of a terminal. `config` has the machine's routes besides those of its own network. */
 export function beginTerminal(context: Context, config: Json): TerminalState {
   const { routes } = (config ?? {}) as { readonly routes?: readonly Route[] }
   if (routes && routes.length > 0) setRoutes(context, routes)

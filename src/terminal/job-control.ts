@@ -107,12 +107,12 @@ function kill(
   if (alive.length === 0 && meant.length === 0 && Object.hasOwn(at.machine.absent, name)) return undefined
   if (alive.length === 0)
     return name === "kill" ? failed("bash: kill", `(${words.join(" ")}) - No such process`) : done(1)
-  // Signal 0 only asks whether the process exists.
+  // Signal 0 only checks whether the process exists.
   if (signal !== "EXIT") for (const pid of alive) endProcess(at, pid, 128 + signalNumber(signal))
   return done(0)
 }
 
-/** Ends a `wait` or `fg` once its jobs have. */
+/** Ends a `wait` or `fg` once its jobs have ended. */
 export function checkWait(at: Terminal, number: number, { processes, reports }: Waiting): void {
   if (processes.some((pid) => at.state.processes.has(pid))) return
   const code = reports ? (at.state.jobs.get(processes.at(-1) ?? 0)?.code ?? 0) : 0

@@ -103,7 +103,7 @@ const deed = fc.oneof(
   }),
 )
 
-/** Does these deeds, and lets so much time go by after each. */
+/** Performs these actions, and advances the clock after each. */
 function play(laptop: LaptopScript, deeds: readonly (typeof deed extends fc.Arbitrary<infer D> ? D : never)[]): void {
   for (const each of deeds) {
     if (each.type === "line") laptop.enter(each.line, each.shell === undefined ? {} : { shell: each.shell })
@@ -114,7 +114,7 @@ function play(laptop: LaptopScript, deeds: readonly (typeof deed extends fc.Arbi
   }
 }
 
-it("whatever is entered, typed and interrupted, the world goes on, and its history is one: run again, and on from a checkpoint", () => {
+it("arbitrary terminal input never stops the simulation, and replays identically from the start or from a checkpoint", () => {
   const opened = new LaptopScript().world.moment()
   fc.assert(
     fc.property(fc.array(deed, { minLength: 2, maxLength: 14 }), (deeds) => {

@@ -3,7 +3,7 @@ import { LaptopScript } from "../testing/laptop-script.ts"
 
 const laptop = new LaptopScript()
 
-describe("a line on the laptop says what a usual Linux says", () => {
+describe("a line on the laptop prints what a regular Linux system would", () => {
   test.each<readonly [line: string, said: string]>([
     ["echo a b | tr a-z A-Z", "A B\n"],
     ["printf 'b\\na\\nc\\n' | sort | head -2", "a\nb\n"],
@@ -104,8 +104,8 @@ describe("a line on the laptop says what a usual Linux says", () => {
   ])("%s", (line, said) => expect(laptop.ask(line).replace(/exit \d+$/, "")).toBe(said))
 })
 
-describe("a shell of the laptop", () => {
-  it("keeps variables, folder, aliases and functions from one line to the next, and each name has one of its own", () => {
+describe("a shell on the laptop", () => {
+  it("keeps its variables, directory, aliases and functions between lines, separately for each name", () => {
     laptop.ask("cd /tmp; X=5; alias hi='echo hello'; f() { echo f$X; }", { shell: "a" })
     expect(laptop.ask("pwd; hi; f; false", { shell: "a" })).toBe("/tmp\nhello\nf5\nexit 1 /tmp")
     expect(laptop.ask("echo $?; type hi k", { shell: "a" })).toBe(
@@ -115,7 +115,7 @@ describe("a shell of the laptop", () => {
     expect(laptop.ask('echo "[$X]"')).toBe("[]\nexit 0")
   })
 
-  it("knows an alias wherever a command begins, also within another one's words", () => {
+  it("expands aliases at every command position, including inside substitutions", () => {
     laptop.ask("alias hi='echo hello'", { shell: "aliases" })
     const said = laptop.ask(
       'X=$(hi a); echo "$X $(echo b; hi c)"; for i in $(hi); do hi $i; done; echo hi $((1 + $(hi | wc -l)))',
@@ -124,7 +124,7 @@ describe("a shell of the laptop", () => {
     expect(said).toBe("hello a b\nhello c\nhello hello\nhi 2\nexit 0 /home/learner")
   })
 
-  it("asks for more of a line that goes on, and reads what is typed until its end", () => {
+  it("prompts for the rest of an incomplete line, and reads typed input until EOF", () => {
     const run = laptop.enter("cat <<EOF | tr a-z A-Z", { shell: "c" })
     laptop.run(1)
     laptop.type(run, "one\n")
@@ -143,7 +143,7 @@ describe("a shell of the laptop", () => {
     expect(laptop.said(reads)).toBe("got first\nmore\nend\nexit 0 /home/learner")
   })
 
-  it("ends with Ctrl-C wherever it is, and takes its time", () => {
+  it("runs in simulated time, and can be interrupted with Ctrl-C at any point", () => {
     const run = laptop.enter("while true; do kubectl get pods; sleep 1; done", { shell: "d" })
     laptop.run(5)
     expect(laptop.said(run).match(/No resources found/g)?.length).toBeGreaterThan(3)
@@ -167,7 +167,7 @@ describe("a shell of the laptop", () => {
     }
   })
 
-  it("streams what goes through a pipe, and ends who writes to nobody", () => {
+  it("streams data through a pipe, and ends a writer whose reader has exited", () => {
     const run = laptop.enter("{ echo a; sleep 2; echo b; } | grep -n .", { shell: "e" })
     laptop.run(1)
     expect(laptop.said(run)).toBe("1:a\n")
@@ -177,8 +177,8 @@ describe("a shell of the laptop", () => {
   })
 })
 
-describe("commands of the laptop", () => {
-  it("kubectl is one of them: it reads files and pipes, and what it prints goes on", () => {
+describe("commands on the laptop", () => {
+  it("kubectl reads files and pipes, and its output can be piped", () => {
     expect(laptop.ask("kubectl apply -f config-map-env.yaml --dry-run=client -o name | wc -l")).toMatch(/^\d\nexit 0$/)
     expect(
       laptop.ask(
@@ -199,7 +199,7 @@ describe("commands of the laptop", () => {
     )
   })
 
-  it("opens the editor on a file, and writes what comes back", () => {
+  it("vi opens the editor on a file, and saves the result", () => {
     const run = laptop.enter("vi notes.txt && cat notes.txt", { shell: "g" })
     laptop.run(1)
     expect(laptop.said(run)).toBe("[edit notes.txt: ]")
@@ -208,7 +208,7 @@ describe("commands of the laptop", () => {
     expect(laptop.said(run)).toBe("[edit notes.txt: ]kept\nexit 0 /home/learner")
   })
 
-  it("watches: it wipes the screen, says what it watches, and goes on", () => {
+  it("watch clears the screen, prints its header and repeats", () => {
     const run = laptop.enter("watch -n 1 echo hello", { shell: "h" })
     laptop.run(2.5)
     laptop.interrupt(run)
@@ -218,7 +218,7 @@ describe("commands of the laptop", () => {
     )
   })
 
-  it("tells what is here, and what was entered", () => {
+  it("history and help list the entered lines and the available commands", () => {
     const run = laptop.enter("echo {a,b}\n", { shell: "remembers" })
     laptop.run(1)
     expect(laptop.said(run)).toMatch(/^a b\nexit 0/)
@@ -230,13 +230,13 @@ describe("commands of the laptop", () => {
     )
   })
 
-  it("says that a shell is there already, and runs what is piped into one", () => {
+  it("bash refuses a nested interactive shell, but runs a piped script", () => {
     const run = laptop.enter("bash; echo on; echo 'echo piped' | bash", { shell: "within" })
     laptop.run(1)
     expect(laptop.said(run)).toMatch(/^bash: nested interactive shells are not simulated: .*\non\npiped\nexit 0/)
   })
 
-  it("asks servers with curl, in its words", () => {
+  it("curl sends requests and prints curl's error messages", () => {
     expect(laptop.ask("curl https://10.0.0.10:6443/version")).toMatch(
       /^curl: \(60\) SSL certificate problem: unable to get local issuer certificate\n[^]*exit 60$/,
     )
@@ -261,7 +261,7 @@ describe("commands of the laptop", () => {
     )
   })
 
-  it("says in one sentence what is not there, and never fills its disk", () => {
+  it("explain what is not simulated, and enforce the memory and disk limits", () => {
     expect(laptop.ask("minikube start")).toBe(
       "bash: minikube: not on this laptop: the cluster is already running\nexit 127",
     )
@@ -279,7 +279,7 @@ describe("commands of the laptop", () => {
     ).toMatch(/No space left on device/)
   })
 
-  it("says that it has no other editor than the page's", () => {
+  it("kubectl edit reports that only the built-in editor is available", () => {
     const laptop = new LaptopScript()
     const said = laptop.ask("KUBE_EDITOR=nano kubectl edit configmap kube-root-ca.crt")
     expect(said).toContain("other editors are not simulated: opening the built-in editor\n[edit /tmp/kubectl-edit-")

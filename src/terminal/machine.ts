@@ -6,56 +6,56 @@ import type { Ask } from "./asks.ts"
 import type { Shell, TerminalState } from "./memory.ts"
 import type { NetworkAsk, NetworkRun } from "./network/asks.ts"
 
-/** What a terminal's commands do besides what those of any shell may: they open an editor, wipe the screen, or read all before they begin. */
+/** The result of a terminal command: a common result, or opening an editor, clearing the screen or running `tee`. */
 export type TerminalDone =
   | Done
   | { readonly type: "edit"; readonly path: string }
   | { readonly type: "clear" }
   | { readonly type: "tee"; readonly files: readonly string[]; readonly append: boolean }
 
-/** What a terminal's commands have to do with, besides: the shell that calls them, and the machine that they run on. */
+/** The context of a terminal command, which adds the calling shell and the machine. */
 export interface Here extends Surroundings {
   readonly shell: ShellState
   readonly machine: Machine
   readonly context: Context
-  /** The lines that people have entered, oldest first. */
+  /** The lines that users have entered, oldest first. */
   readonly entered: readonly string[]
 }
 
 export type TerminalCommand = (args: readonly string[], here: Here) => TerminalDone
 
-/** A program that talks to others and takes its time: a flow, which gives its exit code. */
+/** A program that makes network calls and takes simulated time. It runs as a flow that returns its exit code. */
 export interface CallProgram {
   readonly run: (args: ProgramArgs) => NetworkRun<number>
-  /** Whether it wants all that it reads before it begins, by its words. */
+  /** Whether, given its arguments, it needs all of its input before it starts. */
   readonly readsAll?: (argv: readonly string[]) => boolean
 }
 
-/** A call of a program: the words after its name, and what it has read. */
+/** A program's arguments, without its name, and its standard input. */
 export interface ProgramArgs {
   readonly argv: readonly string[]
   readonly stdin?: string
-  /** Its standard input is a terminal at which someone types. */
+  /** Its standard input is an interactive terminal. */
   readonly interactive?: true
 }
 
-/** What the terminal of one machine has and knows, besides what any has. */
+/** The machine-specific parts of a terminal. */
 export interface Machine {
   /** Whether one of its commands comes with a package that is not installed. */
   readonly isUninstalled?: (command: string, context: Context) => boolean
-  /** A shell as it is opened on the machine of that name. */
+  /** The initial state of a new shell on the named machine. */
   readonly shell: (hostName: string) => Shell
-  /** Its files, as seen from a folder. */
+  /** Its file system, with paths relative to `directory`. */
   readonly files: (context: Context, directory: string) => FileSystem
   readonly commands: Readonly<Record<string, TerminalCommand>>
   readonly programs: Readonly<Record<string, CallProgram>>
-  /** Performs what its programs ask of the machine itself, such as starting a unit. */
+  /** Performs an operation that a program requests of the machine, such as starting a unit. */
   readonly perform?: (context: Context, operation: string, args: readonly unknown[]) => unknown
-  /** What is said of commands that one may look for, and that are not there. */
+  /** Error messages for commands that users may expect but that are not available. */
   readonly absent: Readonly<Record<string, string>>
 }
 
-/** A terminal while something is done at it: its memory, the way out, and where it stands. */
+/** Everything needed to handle one event at a terminal: its state, actor context, machine and flow driver. */
 export interface Terminal {
   readonly state: TerminalState
   readonly context: Context

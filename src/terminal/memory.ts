@@ -5,33 +5,33 @@ import type { Inherited, Script, ShellState, Wanted, WantedPipeline } from "../s
 import type { Flows } from "../sim/flows.ts"
 import type { Endpoint, Request } from "./asks.ts"
 
-/** The memory of a terminal. */
+/** The state of a terminal. */
 export interface TerminalState {
   readonly net: Sockets
   readonly flows: Flows
-  /** Numbers of processes and pipes. */
+  /** The next process or pipe number. */
   next: number
   readonly processes: Table<number, Process>
   readonly pipes: Table<number, Pipe>
-  /** Lines that run. */
+  /** The running lines. */
   readonly runs: Table<string, Run>
-  /** What commands that talk to servers wait for, by their flows. */
+  /** The call state of commands that use the network, by flow. */
   readonly calls: Table<number, Calling>
-  /** What people have entered lately, oldest first; for `history`. */
+  /** Recently entered lines, oldest first, for `history`. */
   entered: readonly string[]
-  /** Shells that are open, by name, as their last lines have left them. */
+  /** The open shells by name, as their last lines left them. */
   readonly shells: Table<string, Shell>
   /** Background jobs, by their process. */
   readonly jobs: Table<number, Job>
   /** Loopback ports that have been listened on, and by which flow last. */
   readonly ports: Table<number, number>
-  /** Sessions of ssh clients, by the name under which their lines run. */
+  /** ssh sessions, by the name under which their lines run. */
   readonly sessions: Table<string, SshSession>
 }
 
 export interface Job {
   readonly owner: string
-  /** As in `%1`. */
+  /** The job number, as in `%1`. */
   readonly number: number
   readonly text: string
   /** Null while it runs. */
@@ -41,50 +41,50 @@ export interface Job {
 export interface SshSession {
   readonly handle: Handle
   readonly tty: boolean
-  /** Lines that nothing has read yet; null is the end of the input. */
+  /** Unread input lines. Null is the end of the input. */
   readonly pending: readonly (string | null)[]
   /** The first lines of an incomplete command. */
   readonly begun: string
-  /** Whether a line runs, and whether the session ends with it. */
+  /** Whether a line is running, and whether the session ends with it. */
   readonly busy: boolean
   readonly isLast: boolean
 }
 
-/** What a shell keeps from one line to the next. */
+/** The state that a shell keeps between lines. */
 export type Shell = Pick<ShellState, "variables" | "directory" | "functions" | "aliases" | "code"> & Partial<Inherited>
 
 /** A line that was entered and has not ended. */
 export interface Run {
   readonly shell: string | undefined
-  /** What was typed and nobody has read; null is an end (Ctrl-D). */
+  /** Unread typed input. Null is an end of input (Ctrl-D). */
   readonly typed: readonly (string | null)[]
-  /** Nothing more is typed. */
+  /** No more input will be typed. */
   readonly closed: boolean
-  /** A line that goes on: what there is of it so far. */
+  /** The text so far of an incomplete line. */
   readonly begun: string | undefined
-  /** The process that entered it, where that was no person, and what it will be told of complaints. */
+  /** The process that entered it, if not a user, and the standard error to report to that process. */
   readonly by: number | undefined
   readonly errors: string
   /** Hints about pasted characters, printed if the line fails. */
   readonly hints?: string
-  /** Of a background job: the line under whose name it prints. */
+  /** For a background job: the line under whose name it prints. */
   readonly screen?: string
 }
 
-/** A process of a line: a shell that runs a script, or a command. Frozen. */
+/** A process of a line: either a shell that runs a script, or a command. Frozen. */
 export interface Process {
   readonly run: string
-  /** The shell that it works for; 0 where it is the line's own. */
+  /** Its parent process, or 0 for the line's top-level shell. */
   readonly parent: number
-  /** The pipe that takes what it says; 0 where that goes where its shell wants it. */
+  /** Its output pipe, or 0 if it writes to its shell's sinks. */
   readonly out: number
-  /** The pipe that it reads; 0 where it reads what its shell reads. */
+  /** Its input pipe, or 0 if it reads its shell's input. */
   readonly from: number
-  /** What it reads instead; what is left of it. */
+  /** The rest of its redirected input, if any. */
   readonly input: string | undefined
-  /** Whether it waits for something to read. */
+  /** Whether it is blocked until more input arrives. */
   readonly hungry: boolean
-  /** Its place in a pipeline. */
+  /** Its index in a pipeline. */
   readonly stage?: number
   readonly doing: Doing
 }
@@ -93,9 +93,9 @@ export type Doing =
   | { readonly type: "shell"; readonly script: Script; readonly state: ShellState; readonly waits: Waits | undefined }
   /** Reads line by line. */
   | { readonly type: "filter"; readonly argv: readonly string[]; readonly state: unknown }
-  /** Writes what it reads to files, too. */
+  /** Copies its input to files as well as to its output. */
   | { readonly type: "tee"; readonly files: readonly string[]; readonly append: boolean; readonly failed?: boolean }
-  /** Reads all, and begins then. */
+  /** Collects all of its input before it starts. */
   | {
       readonly type: "collect"
       readonly argv: readonly string[]
@@ -104,7 +104,7 @@ export type Doing =
     }
   | { readonly type: "flow"; readonly flow: number; readonly variables: Readonly<Record<string, string>> }
   | { readonly type: "sleep" }
-  /** Runs again after a while, as that command. */
+  /** Continues as this command after a delay. */
   | { readonly type: "later"; readonly argv: readonly string[]; readonly variables: Readonly<Record<string, string>> }
   /** Waits for background jobs. `reports`: it ends with the last one's code. `foreground`: Ctrl-C ends them too. */
   | {
@@ -116,33 +116,33 @@ export type Doing =
   /** An editor is open on a file. */
   | { readonly type: "edit"; readonly path: string }
 
-/** What a shell waits for: so many processes. */
+/** The command or pipeline that a shell is waiting for, and how many of its processes are still running. */
 export interface Waits {
   readonly wants: Wanted | WantedPipeline
   readonly left: number
-  /** Of those that have ended, by their place. */
+  /** The exit codes of the stages that have ended, by index. */
   readonly codes: readonly number[]
 }
 
 export interface Pipe {
   readonly text: string
-  /** Whether somebody writes and reads still. */
+  /** Whether the write end and the read end are still open. */
   readonly written: boolean
   readonly read: boolean
 }
 
-/** What a command has asked of servers: a process of its own on a real machine, with its own connection. */
+/** A command's network state. On a real machine it would be a separate process, so it has its own connection. */
 export interface Calling {
   readonly process: number
   readonly connection: string
-  /** What was sent last, and how often, for a server that asks for patience. */
+  /** The last request and its number of attempts, for retrying after Retry-After. */
   readonly request: Request | null
   readonly attempts: number
   readonly watch: Handle | null
-  /** What the watch has told and nobody has asked for yet. */
+  /** Watch items that the command has not read yet. */
   readonly told: readonly unknown[]
   readonly watchOver: boolean
-  /** Whether it waits for the answer to an "rpc". */
+  /** Whether it is waiting for the response to an "rpc". */
   readonly awaitsRpc?: boolean
   readonly listening: boolean
   /** An editor is open for it. */
@@ -151,13 +151,13 @@ export interface Calling {
   readonly downloading?: boolean
   /** It waits for text on its standard input. */
   readonly prompting?: boolean
-  /** Where `connection` leads, and with which certificates it was opened. */
+  /** The endpoint and certificates that `connection` was opened with. */
   readonly endpoint?: Endpoint
-  /** Whether what it reads goes up its stream. */
+  /** Whether its input is forwarded on its stream. */
   readonly uploading: boolean
-  /** Whether Ctrl-C is for who reads that, and whether they have said nothing since the last one. */
+  /** Whether Ctrl-C is forwarded to the remote process, and whether that has been silent since the last one. */
   readonly tty: boolean
   readonly interrupted: boolean
-  /** How often it has asked the network for something. */
+  /** The number of network requests that it has made. */
   readonly asked: number
 }

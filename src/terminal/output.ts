@@ -6,7 +6,7 @@ import type { TerminalOutput } from "../shell/terminal.ts"
 import type { Terminal } from "./machine.ts"
 import type { SshDown } from "./network/ssh.ts"
 
-/** The timer with which an ssh session goes on after a line. */
+/** The timer that resumes an ssh session after a line. */
 export interface SessionLineEnded {
   readonly type: "ssh/line ended"
   readonly session: string

@@ -1,6 +1,6 @@
 import type { FileSystem } from "../shell/commands/contract.ts"
 
-/** The paths that may come of what is written of one; those of folders end in a slash, and so go on. A "~" stays as it was written. */
+/** The completions of a partial path. Directories end in a slash, so completion can continue. A leading "~" is kept. */
 export function pathsFrom(
   folders: Pick<FileSystem, "list" | "isDirectory">,
   written: string,
@@ -11,7 +11,7 @@ export function pathsFrom(
   const { list, isDirectory } = folders
   const folder = written.slice(0, written.lastIndexOf("/") + 1)
   const begun = written.slice(folder.length)
-  // Files whose names begin with a dot show once one is written.
+  // Dotfiles are offered only once the dot is typed.
   const names = list(folder === "" ? "." : folder).filter(
     (name) => name.startsWith(begun) && (begun !== "" || !name.startsWith(".")),
   )

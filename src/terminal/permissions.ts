@@ -12,7 +12,7 @@ export const accountFiles: Readonly<Record<string, string>> = {
   "/etc/group": `root:x:0:\nlearner:x:${learnerId}:\n`,
 }
 
-/** Where a changed mode or owner is on the disk. */
+/** The disk key for a changed mode or owner. */
 export const ownershipKey = (path: string): string => `ownership:${path}`
 export const modifiedKey = (path: string): string => `modified:${path}`
 

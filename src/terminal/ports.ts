@@ -12,7 +12,7 @@ export function listenOn({ state, context }: Terminal, flow: number, port: numbe
   return true
 }
 
-/** The command that takes a connection, and what it is told; undefined if the connection was refused. */
+/** The command that accepts a connection, and the item to deliver to it. Undefined if the connection was refused. */
 export function accept(
   { state, context }: Terminal,
   exchange: Exchange,

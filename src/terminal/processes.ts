@@ -9,29 +9,29 @@ import type { Terminal } from "./machine.ts"
 import type { Doing, Process, TerminalState, Waits } from "./memory.ts"
 import { say } from "./output.ts"
 
-/** A process goes on: it was told of something that it waited for, or its time is over. */
+/** Resumes a process after something that it waited for, or ends it at its time limit. */
 export interface Wake extends Body {
   readonly type: "process/wake" | "process/limit"
   readonly process: number
 }
 
-/** So much may lie in a pipe that nobody reads; who writes more waits. */
+/** A pipe's buffer size. A writer blocks beyond it. */
 const pipeMax = 64_000
 
-/** So many processes may run at once, as a shell's user may have so many. */
+/** The limit on concurrent processes, like a user's process limit. */
 export const processesMax = 400
 
-/** What it costs to begin and end a process: a loop over commands that end at once would else stop the world. */
+/** The cost of starting and ending a process. Without it, a loop of instant commands would stall the simulation. */
 const processMicros = 1_000
 
-/** Keeps a new process; gives its number. */
+/** Adds a process and returns its number. */
 export function add(state: TerminalState, process: Process): number {
   const number = state.next++
   state.processes.set(number, deepFreeze(process))
   return number
 }
 
-/** Changes what is known of a process; nothing where it has ended. */
+/** Updates a process. Does nothing if it has ended. */
 export function change(state: TerminalState, number: number, fields: Partial<Process>): void {
   const process = state.processes.get(number)
   if (process) state.processes.set(number, deepFreeze({ ...process, ...fields }))
@@ -59,7 +59,7 @@ export function wake(context: Context, number: number, micros = 1): void {
   context.timer(`wake/${number}`, (context.now + Math.max(1, micros)) as Micros, body)
 }
 
-/** Whoever of a line waits for something to read looks again. */
+/** Wakes a line's processes that are waiting for input. */
 export function wakeReaders(at: Terminal, run: string): void {
   for (const [number, process] of at.state.processes.clone().entries()) {
     if (process.run !== run || !process.hungry) continue
@@ -68,7 +68,7 @@ export function wakeReaders(at: Terminal, run: string): void {
   }
 }
 
-/** Whether a shell writes to a pipe faster than others read it. Those others have to go on, or nobody ever would. */
+/** Whether a shell's output pipe is full. The shell must then pause, or the readers would never get to run. */
 export function isFull(state: TerminalState, number: number): boolean {
   const process = state.processes.get(number)
   if (!process) return false
@@ -76,7 +76,7 @@ export function isFull(state: TerminalState, number: number): boolean {
   return pipe ? pipe.read && pipe.text.length > pipeMax : process.parent > 0 && isFull(state, process.parent)
 }
 
-/** A process says something: into its pipe, or to where its shell wants it, or on the screen. */
+/** Writes a process's output to its pipe, its shell's sinks or the screen. */
 export function speak(at: Terminal, number: number, { fd, text }: Piece): void {
   const process = at.state.processes.get(number)
   if (!process || text === "") return
@@ -95,7 +95,7 @@ export function speak(at: Terminal, number: number, { fd, text }: Piece): void {
   for (const piece of told.said) speak(at, process.parent, piece)
 }
 
-/** What a process that entered a line is told of it is the end of its complaints. */
+/** The amount of trailing standard error that is reported to the process that entered a line. */
 const errorsMax = 500
 
 function onScreen(at: Terminal, name: string, fd: Piece["fd"], text: string): void {
@@ -107,13 +107,13 @@ function onScreen(at: Terminal, name: string, fd: Piece["fd"], text: string): vo
 
 function write(at: Terminal, number: number, { out, run }: Process, text: string): void {
   const pipe = at.state.pipes.get(out)
-  // Nobody reads any more: SIGPIPE.
+  // The reader has exited: SIGPIPE.
   if (!pipe?.read) return endProcess(at, number, 141)
   at.state.pipes.set(out, Object.freeze({ ...pipe, text: pipe.text + text }))
   wakeReaders(at, run)
 }
 
-/** What a process reads next: a text, or null at its end, or nothing yet. */
+/** Consumes a process's available input. Returns null at end of input, or undefined if there is nothing yet. */
 export function take(state: TerminalState, number: number): string | null | undefined {
   const process = state.processes.get(number)
   if (!process) return null
@@ -147,7 +147,7 @@ function takeTyped(state: TerminalState, name: string): string | null | undefine
   return first
 }
 
-/** A process has ended: who waits for it is told, and who reads what it wrote. */
+/** Ends a process, and notifies its parent and its readers. */
 export function endProcess(at: Terminal, number: number, code: number): void {
   const process = at.state.processes.get(number)
   if (!process) return
@@ -175,7 +175,7 @@ function endJob({ state, context }: Terminal, number: number, { run }: Process, 
   for (const [other, { doing }] of state.processes.entries()) if (doing.type === "wait") wake(context, other)
 }
 
-/** One of those that a command runs together has ended: the first that fails ends them all. */
+/** Handles the exit of one of a command's concurrent children. The first failure terminates the others. */
 function partEnded(at: Terminal, parent: number, flow: number, code: number): void {
   const others = [...at.state.processes.clone().entries()].filter(([, process]) => process.parent === parent)
   if (code === 0 && others.length > 0) return
@@ -183,7 +183,7 @@ function partEnded(at: Terminal, parent: number, flow: number, code: number): vo
   resume(at.driver, at.state, at.context, flow, code)
 }
 
-/** What a shell waited for is over: it goes on, or ends with it. */
+/** Completes the command that a shell was waiting for. The shell then continues or exits. */
 export function settled(
   at: Terminal,
   number: number,
@@ -199,7 +199,7 @@ export function settled(
   else wake(at.context, number, processMicros)
 }
 
-/** It is gone, with all that works for it. */
+/** Removes a process and all its descendants. */
 function remove(at: Terminal, number: number, { run, out, from, doing }: Process): void {
   for (const [other, process] of at.state.processes.clone().entries())
     if (process.parent === number) remove(at, other, process)
@@ -221,7 +221,7 @@ function remove(at: Terminal, number: number, { run, out, from, doing }: Process
 /** The exit code of a command that was ended by SIGINT. */
 const interruptedExit = 130
 
-/** A line has ended: its shell is as it has left it, unless it was left. */
+/** Ends a line, and saves its named shell's state for the next line. */
 function endRun(at: Terminal, { run, doing }: Process, exit: number): void {
   const { shell: name, by, errors = "", typed = [], closed } = at.state.runs.get(run) ?? {}
   at.state.runs.delete(run)
@@ -238,7 +238,7 @@ function endRun(at: Terminal, { run, doing }: Process, exit: number): void {
   endLine(at, { run, exit, by, errors }, left.directory, unread)
 }
 
-/** Says that a line is over, to who sits there and to the process that entered it. */
+/** Reports the end of a line to the user, and to the process that entered it. */
 export function endLine(
   at: Terminal,
   { run, exit, errors, by }: Omit<LineEnded, "type"> & { readonly by: number | undefined },
@@ -262,7 +262,7 @@ export function endLine(
   context.send(by as ActorId, 0, (context.now + delayMicros) as Micros, told)
 }
 
-/** Ctrl-C: all of a line ends. */
+/** Ctrl-C: terminates all of a line's processes. */
 export function interrupt(at: Terminal, run: string): void {
   for (const { run: own, doing } of at.state.processes.values())
     if (own === run && doing.type === "wait" && doing.foreground)

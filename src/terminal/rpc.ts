@@ -7,7 +7,7 @@ import { dial, type NetError, type Sockets } from "../net/sockets.ts"
 import type { ClientTls } from "../net/tls.ts"
 import type { Context } from "../sim/types.ts"
 
-/** Its outcome is an {@link RpcOutcome}. The items of a stream then come with "next". */
+/** Its result is an {@link RpcOutcome}. The items of a stream are then read with "next". */
 export interface RpcAsk {
   readonly type: "rpc"
   readonly address: string

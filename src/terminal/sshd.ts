@@ -10,7 +10,7 @@ import type { Terminal } from "./machine.ts"
 import type { SshSession } from "./memory.ts"
 import type { SshDown, SshEdited, SshLogin } from "./network/ssh.ts"
 
-/** Gives the terminal an input, as if someone sat at it. */
+/** Sends the terminal an input, as a local user would. */
 type Enter = (input: TerminalInput) => void
 
 const interruptKey = "\x03"
@@ -23,7 +23,7 @@ function update({ state }: Terminal, name: string, fields: Partial<SshSession>):
   if (session) state.sessions.set(name, deepFreeze({ ...session, ...fields }))
 }
 
-/** Takes what arrives on connections to the ssh port. */
+/** Handles deliveries on connections to the ssh port. */
 export function serveSsh(at: Terminal, delivery: Extract<Delivery, { readonly handle: Handle }>, enter: Enter): void {
   const { state, context } = at
   const { handle } = delivery
@@ -66,7 +66,7 @@ function receive(at: Terminal, name: string, item: ExecUp | SshEdited, enter: En
 const typedFor = (run: string, text: string | null): TerminalInput =>
   text === null ? { type: "terminal/eof", run } : { type: "terminal/type", run, text }
 
-/** A line of a session has ended. */
+/** Handles the end of a session's line. */
 export function sessionLineEnded(at: Terminal, name: string, code: number, enter: Enter): void {
   if (at.state.sessions.get(name)?.isLast) return close(at, name, code)
   update(at, name, { busy: false })

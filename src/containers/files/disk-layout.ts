@@ -1,27 +1,29 @@
 import { memoised } from "../../base/memo.ts"
 
-// Where things of the node are on its disk. A path that begins with "/" is a file of the node itself, as `hostPath` volumes see it.
-// Keys that each request to a container needs are remembered: a text that was just put together must be copied before it can be compared.
+// The keys of a node's data on its disk. A path that starts with "/" is a file of the node itself, as `hostPath`
+// volumes see it.
+// Keys needed for every request to a container are memoized, because a freshly concatenated string must be flattened
+// before it can be compared.
 
-/** What a container has written outside its volumes. */
+/** A container's writable layer. */
 export const layerOf = memoised(
   (container) => `/run/containerd/io.containerd.runtime.v2.task/k8s.io/${container.replace(/^.*\//, "")}/rootfs`,
 )
 
-/** Where an exit code waits for a runtime that was away when the process ended. */
+/** Stores an exit code in case the runtime was down when the process exited. */
 export const exitKey = (container: string): string => `containers/${container}/exit`
 
-/** What a container has used. */
+/** A container's resource usage. */
 export const usageKey = memoised((container) => `containers/${container}/usage`)
 
-/** What a container has said. */
+/** A container's log. */
 export const logKey = memoised((container) => `containers/${container}/log`)
 
-/** Set as long as somebody follows what a container says: then it says so to whoever watches. */
+/** Set while a container's log is being followed, so that the container sends a notification when the log grows. */
 export const followersRoot = "followers/"
 export const followersKey = memoised((container) => followersRoot + container)
 
-/** Who is attached to a container, and hears what it says as it says it. */
+/** The clients attached to a container, which receive its output as it is written. */
 export const attachedKey = memoised((container) => `containers/${container}/attached`)
 
 /** The volumes of a Pod. */

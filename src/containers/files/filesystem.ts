@@ -7,19 +7,19 @@ import { ownershipRoot } from "./ownership.ts"
 import type { Permissions } from "../../shell/permissions.ts"
 import { sizeOfText } from "../../shell/large-files.ts"
 
-/** What a container sees of files: its image, what it has written itself, and its mounts. */
+/** A container's view of its files: its image, its writable layer and its mounts. */
 export interface FileSystem {
-  /** The text of a file; undefined where there is none. */
+  /** A file's contents, or undefined if it does not exist. */
   read(path: string): string | undefined
   isDirectory(path: string): boolean
   /** The names in a directory, in order. */
   list(path: string): readonly string[]
-  /** Writes a file; gives why it can't be written where it can't, in the words of the C library. */
+  /** Writes a file. On failure, returns the C library's error message. */
   write(path: string, text: string): string | undefined
   makeDirectory(path: string): string | undefined
-  /** Removes a file, or a directory with all that is in it. */
+  /** Removes a file, or a directory recursively. */
   remove(path: string): string | undefined
-  /** A file's size in bytes, whether or not it may be read; undefined where there is none. */
+  /** A file's size in bytes, regardless of read permission. Undefined if it does not exist. */
   size(path: string): number | undefined
   /** Absent where modes and owners are not kept: in clusters of profile 1. */
   readonly permissions?: Permissions
@@ -37,7 +37,7 @@ export interface Usage {
 export interface View {
   readonly disk: Disk
   readonly mounts: readonly Mount[]
-  /** Where what the container writes itself is kept. */
+  /** The path of the container's writable layer. */
   readonly layer: string
   /** The files that come with the image. */
   readonly image: Readonly<Record<string, string>>
@@ -81,7 +81,7 @@ const common: readonly string[] = [
 
 const readOnly = "Read-only file system"
 const notDirectory = "Not a directory"
-/** The most characters of one file. */
+/** The maximum file size, in characters. */
 const charactersMax = 1_000_000
 
 export function fileSystem(view: View): FileSystem {
@@ -116,7 +116,7 @@ function isBelowFile(view: View, path: string): boolean {
   return !directoryAt(view, parent) && (readAt(view, parent) !== undefined || isBelowFile(view, parent))
 }
 
-/** The text of one file, for whoever wants no more. */
+/** Reads one file without building a FileSystem. */
 export const readFile = (view: View, path: string): string | undefined => {
   const file = normal(path)
   return readAt(viewAt(view, file), file)
@@ -133,10 +133,10 @@ export function removeBelow(disk: Disk, directory: string): void {
     for (const key of Array.from(disk.entries(prefix, prefixEnd(prefix)), ([each]) => each)) disk.remove(key)
 }
 
-/** Names without a dot in front, and one slash before each. */
+/** Matches an already normalized path: single slashes, and no name that starts with a dot. */
 const plain = /^(?:\/[^/.][^/]*)+$/
 
-/** A path without "." and ".." and double slashes. */
+/** Normalizes a path by resolving ".", ".." and repeated slashes. */
 export function normal(path: string): string {
   if (plain.test(path)) return path
   const parts: string[] = []
@@ -165,7 +165,7 @@ export function locate({ disk, mounts }: View, path: string): Place {
 /** The node's own view of its files, in which a volume's key is a path. */
 const hostView = ({ disk, hostFiles = {} }: View): View => ({ disk, mounts: [], layer: "", image: hostFiles })
 
-/** Where a place's entries are on the disk. */
+/** The disk key for a resolved path. */
 export const keyOf = ({ layer }: View, place: Exclude<Place, { type: "files" }>, path: string): string =>
   place.type === "layer" ? layer + path : place.key
 
@@ -196,7 +196,7 @@ function directoryAt(view: View, path: string): boolean {
   return Object.keys(view.image).some((file) => file.startsWith(slashed(path)) && readAt(view, file) !== undefined)
 }
 
-/** A file of the image that the container has removed. */
+/** Whether the entry marks an image file that the container has removed. */
 const isRemoved = (entry: unknown): boolean => entry === removed
 
 function namesAt(view: View, path: string): readonly string[] {
@@ -218,7 +218,7 @@ function namesAt(view: View, path: string): readonly string[] {
   return unique([...mounted, ...own, ...lower])
 }
 
-/** The first names of the paths that lie below a directory. */
+/** The first path component under `prefix` of each path that starts with it. */
 const below = (paths: readonly string[], prefix: string): string[] =>
   paths.flatMap((each) =>
     each.startsWith(prefix) && each.length > prefix.length ? [each.slice(prefix.length).replace(/\/.*$/, "")] : [],

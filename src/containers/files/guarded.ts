@@ -34,10 +34,10 @@ const commonModes: Readonly<Record<string, number>> = {
 
 /** Images are described without a build date, so all are this much older than the cluster. */
 const imageAge = minutes(30 * 24 * 60)
-/** What the kernel, the runtime and the kubelet add to a container's image. */
+/** The files that the kernel, the runtime and the kubelet add to a container's image. */
 const madeAtStart = /^\/(proc|sys|dev)(\/|$)|^\/etc\/(hosts|hostname|resolv\.conf)$/
 
-/** Adds the checks to a file system that has none. */
+/** Wraps a file system with permission checks. */
 export function guarded(files: FileSystem, view: View, security: ProcessSecurity): FileSystem {
   const guard = new Guard(files, view, security)
   return {
@@ -170,7 +170,7 @@ class Guard implements Permissions {
     return ownershipAt(this.#view, this.#security, path, isDirectory)
   }
 
-  /** Whatever was written later has a time of its own, which overrides this. */
+  /** Files written later have their own modification time, which overrides this. */
   #isFromImage(path: string): boolean {
     const view = this.#view
     const isOwnEntry = view.disk.read(view.layer + path) !== undefined

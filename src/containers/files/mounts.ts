@@ -1,8 +1,8 @@
 import type { Files } from "./tree.ts"
 
 /**
- * Something that a container sees at a path instead of its own layer: a directory of the node (`from` on its disk), a volume that
- * the kubelet writes, or files as they were when the container was made.
+ * A mount that replaces a container's layer at a path. It is a node directory (`from` on its disk), a volume that the
+ * kubelet writes, or a fixed set of files from when the container was created.
  */
 export type Mount = {
   readonly path: string
@@ -19,7 +19,7 @@ export type Mount = {
     | { readonly type: "files"; readonly files: Files }
   )
 
-/** Where a path leads. */
+/** The storage location that a path resolves to. */
 export type Place =
   | { readonly type: "layer"; readonly readOnly: false }
   | { readonly type: "disk"; readonly key: string; readonly readOnly: boolean }
@@ -45,7 +45,7 @@ export function mountAt(mounts: readonly Mount[], path: string): Mount | undefin
   return best
 }
 
-/** `treeAt` gives what a volume of the kubelet holds now. */
+/** Resolves a path through the mounts. `treeAt` returns the current files of a kubelet-written volume. */
 export function placeOf(mounts: readonly Mount[], path: string, treeAt: (from: string) => Files): Place {
   const best = mountAt(mounts, path)
   if (!best) return ownLayer

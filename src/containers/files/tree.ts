@@ -4,16 +4,19 @@ export interface VolumeFile {
   readonly mode: number
 }
 
-/** By path below the volume's own; a single file that is mounted by itself has the empty path. */
+/** Files by path relative to the volume. A file that is mounted on its own has the empty path. */
 export type Files = Readonly<Record<string, VolumeFile>>
 
-/** A volume that a kubelet writes: all its files change at once, as the real one's writer does by turning a link. One entry of the disk. */
+/**
+ * A volume that a kubelet writes, stored as one disk entry. All its files change atomically, as they do when the real
+ * kubelet swaps a symlink.
+ */
 export interface Tree {
   readonly type: "tree"
   readonly files: Files
 }
 
-/** In a container's layer: a file of its image that was removed. */
+/** A whiteout: marks an image file as removed in a container's layer. */
 export const removed = "\u0000removed"
 
 const typeOf = (entry: unknown): unknown =>

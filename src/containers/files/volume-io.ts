@@ -2,7 +2,9 @@ import type { VolumeNotice } from "../../net/storage-network.ts"
 import type { Program } from "../../sim/types.ts"
 import { applyEntry, isLive, recordMount, remoteMounts } from "./remote-volumes.ts"
 
-/** Stands for the disk and NFS drivers in a node's kernel: mounted volumes keep working without the CSI driver's Pod. */
+/**
+ * Simulates the disk and NFS drivers in a node's kernel, so mounted volumes keep working without the CSI driver's Pod.
+ */
 export const volumeIo: Program = {
   name: "volume-io",
   start: () => ({}),

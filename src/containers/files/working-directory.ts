@@ -2,7 +2,7 @@ import { absolute } from "../../shell/index.ts"
 import type { FileSystem } from "./filesystem.ts"
 import type { Permissions } from "../../shell/permissions.ts"
 
-/** The same files, with paths as seen from a directory. */
+/** Wraps a file system to resolve relative paths against `directory`. */
 export const seenFrom = (files: FileSystem, directory: string): FileSystem => ({
   read: (path) => files.read(absolute(directory, path)),
   isDirectory: (path) => files.isDirectory(absolute(directory, path)),

@@ -1,11 +1,11 @@
 /**
- * Repositories that hold nothing, among those that nobody has described: some say so by their names, some stand in examples for the reader's
- * own, and Microsoft has left Docker's registry.
+ * Repositories outside the catalogue that are treated as nonexistent: names that say so, placeholders from
+ * documentation examples, and Microsoft's, which have left Docker Hub.
  */
 export const absent = /^docker\.io\/microsoft\/|^gcr\.io\/my-?project\/|does-not-exist|non-?exist(ing|ent)/
 
-/** Those that hold images for Windows alone, which Linux can't run. */
+/** Repositories with Windows-only images, which Linux cannot run. */
 export const windows = /^mcr\.microsoft\.com\/(windows|dotnet\/framework)/
 
-/** Registries whose names say that they do not exist. */
+/** Registry hosts whose names mark them as invalid. */
 export const invalidHosts = /^invalid\.|^[^/]*\.invalid\//

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
 import { Laptop } from "../../testing/laptop.ts"
 
-it("says which Pod answers and which version it is, and logs each request", () => {
+it("responds with its Pod name and version, and logs each request", () => {
   const laptop = new Laptop()
   const asks = {
     name: "asks",

@@ -2,7 +2,7 @@ import { stamps } from "../logs.ts"
 import { serverConfig } from "../programs/server-config.ts"
 import type { Image } from "./image.ts"
 
-/** What the image says it runs: its program for version `v`. */
+/** The source of the image's server.js for version `v`. */
 const source = (v: string): string => `var http = require('http');
 var requests=0;
 var podname= process.env.HOSTNAME;
@@ -31,7 +31,7 @@ const places: readonly string[] = [
   "registry.k8s.io/kubernetes-bootcamp",
 ]
 
-/** The program of the tutorial "Kubernetes Basics", in two versions: says which Pod answers, on 8080. */
+/** Both versions of the "Kubernetes Basics" tutorial app. It responds on port 8080 with its Pod's name. */
 export const bootcamps: readonly Image[] = places.flatMap((repository) => [
   bootcamp(repository, "1", /^(latest|v1)$/),
   bootcamp(repository, "2", /^v2$/),
@@ -66,7 +66,7 @@ const serverOf = ({ env }: Parameters<Image["own"]>[0], version: string): Parame
     greeting: `Kubernetes Bootcamp App Started At: ${stamps.milli} | Running On:  ${host} \n\n`,
     access: "bootcamp",
     takenCode: 1,
-    // The shell that is process 1 does not pass the signal on.
+    // The shell that runs as PID 1 does not forward the signal.
     termCode: 143,
   }
 }

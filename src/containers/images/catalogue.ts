@@ -23,7 +23,7 @@ import { clusterImages } from "./cluster-components.ts"
 import { csiDriver } from "./csi-driver.ts"
 import { polinuxStress, progriumStress, vishStress } from "./stress.ts"
 
-/** Every image that is described. */
+/** All simulated images. */
 export const images: readonly Image[] = [
   polinuxStress,
   progriumStress,

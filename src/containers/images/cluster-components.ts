@@ -7,7 +7,7 @@ import { kubeControllerManager } from "./kube-controller-manager.ts"
 import { kubeProxy } from "./kube-proxy.ts"
 import { kubeScheduler } from "./kube-scheduler.ts"
 
-/** What a cluster itself consists of. */
+/** The images of the cluster's own components. */
 export const clusterImages: readonly Image[] = [
   coreDns,
   etcd,

@@ -3,8 +3,8 @@ import type { ProcessConfig } from "../programs/contract.ts"
 import { runs, type Image } from "./image.ts"
 
 /**
- * An image of kubeadm's control plane: one executable and nothing else, no shell either. It names its program, which is looked up
- * where the cluster is put together; `config` is what the program is to know of its flags and its place.
+ * An image of kubeadm's control plane, with one executable and no shell. It refers to its program by name, which is
+ * resolved when the cluster is built. `config` derives the program's configuration from its flags and its Pod.
  */
 export const component = (
   name: string,
@@ -24,7 +24,7 @@ export const component = (
       : undefined,
 })
 
-/** Whether the component keeps its client's usual rate; a negative one lifts it. */
+/** Whether client-side rate limits apply. A negative --kube-api-qps disables them. */
 export const isLimited = (process: ProcessConfig): boolean => !(Number(flagOf(process, "kube-api-qps") ?? 0) < 0)
 
 /** The value of a flag ("--name=value"), or undefined. */

@@ -1,4 +1,4 @@
-// Images that a lesson or scenario declares, as a Dockerfile would: a described image with changes.
+// Images that a lesson or scenario declares, as a Dockerfile would: a catalogue image with changes.
 import { optional, record } from "../../base/shape/record.ts"
 import { text } from "../../base/shape/scalars.ts"
 import { described, dictionary, list } from "../../base/shape/shape.ts"

@@ -27,7 +27,7 @@ export interface Description extends Pick<
   readonly env?: (version: string) => Readonly<Record<string, string>>
   /** Executables besides the shell's usual commands. One that is not simulated says so. */
   readonly tools?: readonly string[]
-  /** Those that its slim and Alpine variants leave out. */
+  /** The executables that its slim and Alpine variants leave out. */
   readonly fullTools?: readonly string[]
   readonly programs?: Readonly<Record<string, Starter>>
 }

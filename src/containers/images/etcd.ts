@@ -5,7 +5,7 @@ import { runs, type Image } from "./image.ts"
 
 const member = component("etcd", /^3\.[56]\.\d{1,2}-0$/, 23_600_000, (process) => ({ others: othersOf(process) }))
 
-/** The addresses of the other members, by their names, as `--initial-cluster` lists them all: "a=https://10.0.0.10:2380,b=…". */
+/** The other members' addresses by name, parsed from `--initial-cluster`: "a=https://10.0.0.10:2380,b=…". */
 function othersOf(process: ProcessConfig): Readonly<Record<string, string>> {
   const members = (flagOf(process, "initial-cluster") ?? "")
     .split(",")
@@ -23,8 +23,8 @@ const isMember = (process: ProcessConfig): boolean =>
   (process.security !== undefined && flagOf(process, "peer-trusted-ca-file") !== undefined)
 
 /**
- * The cluster's store, where it is started as a member of it: its data directory is the host's; how often it takes a snapshot is our own
- * business, as one costs nothing here. Any other one answers on its ports, and keeps nothing.
+ * The etcd image. As a member of the cluster's etcd, it uses the host's data directory, and we choose its snapshot
+ * interval, because snapshots are free here. Any other etcd container only responds on its ports and stores nothing.
  */
 export const etcd: Image = {
   ...member,

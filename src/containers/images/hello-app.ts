@@ -2,7 +2,7 @@ import { stamps } from "../logs.ts"
 import { serverConfig } from "../programs/server-config.ts"
 import { runs, type Image } from "./image.ts"
 
-/** Says hello on 8080, or on the port that PORT names. A Go program: as process 1 it ends with 2 when it is told to end. */
+/** Serves a greeting on port 8080, or on PORT. Like any Go program that runs as PID 1, it exits with 2 on SIGTERM. */
 export const helloApp: Image = {
   repository: "us-docker.pkg.dev/google-samples/containers/gke/hello-app",
   tags: /^[12]\.0$/,
@@ -31,5 +31,5 @@ function version(number: string): Image["own"] {
   }
 }
 
-/** Where it was before. */
+/** The same image in its former repository. */
 export const olderHelloApp: Image = { ...helloApp, repository: "gcr.io/google-samples/hello-app" }

@@ -1,7 +1,7 @@
 import { serverConfig } from "../programs/server-config.ts"
 import { runs, type Image } from "./image.ts"
 
-/** The server of the documentation's walk through autoscaling: each answer is some work, a million square roots. */
+/** The server from the HorizontalPodAutoscaler walkthrough. Each request costs CPU time: a million square roots. */
 export const hpaExample: Image = {
   repository: "registry.k8s.io/hpa-example",
   tags: /^latest$/,

@@ -2,7 +2,7 @@ import { stamps } from "../logs.ts"
 import { serverConfig } from "../programs/server-config.ts"
 import { runs, type Image } from "./image.ts"
 
-/** Says the text that it is given, to everybody. */
+/** Responds to every request with the text in its `-text` flag. */
 export const httpEcho: Image = {
   repository: "docker.io/hashicorp/http-echo",
   tags: /^(latest|alpine|1\.0(\.0)?|0\.2\.3)$/,

@@ -5,21 +5,21 @@ import { baseName, isListed } from "../programs/tools/listed.ts"
 import type { ImageUsers } from "../security.ts"
 import { lacks, type Userland } from "../programs/userland.ts"
 
-/** What starting a container comes to: a process that runs a program, or a file that is not in the image. */
+/** The result of starting a container: a program to run, or an executable that is missing from the image. */
 export type Launch =
   | {
       readonly type: "run"
       readonly program: string
       readonly config: Json
-      /** What its host calls the process; its Pod and container where it is left out. */ readonly processName?: string
+      /** The process name on the host. Defaults to the Pod and container names. */ readonly processName?: string
     }
   | { readonly type: "missing"; readonly file: string }
 
-/** An image is a program with what a registry says of it. See description.ts and catalogue.ts. */
+/** An image: a program and its registry metadata. See description.ts and catalogue.ts. */
 export interface Image extends ImageUsers, Userland {
   /** Host and path: "docker.io/library/nginx". */
   readonly repository: string
-  /** Which tags there are. */
+  /** Matches the tags that exist. */
   readonly tags: Pick<RegExp, "test">
   /** The image with that tag, if its tags differ. */
   readonly at?: (tag: string) => Image
@@ -27,16 +27,16 @@ export interface Image extends ImageUsers, Userland {
   readonly sizeBytes: number
   readonly entrypoint: readonly string[]
   readonly cmd: readonly string[]
-  /** Whether commands and a shell are in it. */
+  /** Whether it contains a shell and the common commands. */
   readonly commands: boolean
-  /** The files and variables that come with it. */
+  /** The image's files and environment variables. */
   readonly files?: Readonly<Record<string, string>>
   readonly env?: Readonly<Record<string, string>>
-  /** Starts the image's own executables; undefined for a file that is none of them. */
+  /** Starts one of the image's own executables. Returns undefined for any other command. */
   readonly own: (process: ProcessConfig) => Launch | undefined
 }
 
-/** What a container of this image runs: its own executables, the usual commands, or a script that is among its files. */
+/** Decides what a container runs: one of the image's own executables, a common command, or a script file. */
 export function launch(
   image: Pick<Image, "own" | "commands" | "cmd">,
   given: ProcessConfig,
@@ -50,7 +50,10 @@ export function launch(
   return image.own(process) ?? (image.commands && hasCommand(process, file) ? asShell : { type: "missing", file })
 }
 
-/** What the usual script that images begin with goes on as: its words, which belong to the image's own command where they are only flags or a file of settings. */
+/**
+ * The command that the image's entrypoint script would exec: its arguments, prefixed with the image's default command
+ * if they start with a flag or a configuration file.
+ */
 function behind(process: ProcessConfig, { cmd }: Pick<Image, "cmd">): readonly string[] {
   const { argv } = process
   const [file = "", first = ""] = argv
@@ -61,7 +64,7 @@ function behind(process: ProcessConfig, { cmd }: Pick<Image, "cmd">): readonly s
   return /^-|\.conf$/.test(first) ? [cmd[0] ?? "", ...argv.slice(1)] : argv.slice(1)
 }
 
-/** The words that a container runs: its own command and args, where it has them, in place of the image's. */
+/** A container's argv. Its `command` and `args`, if set, replace the image's entrypoint and cmd. */
 export function argvOf(
   image: Pick<Image, "entrypoint" | "cmd">,
   command: readonly string[] | undefined,
@@ -74,5 +77,5 @@ export function argvOf(
 const hasCommand = (process: ProcessConfig, file: string): boolean =>
   (isCommand(file) && !lacks(process, baseName(file))) || isListed(process, file)
 
-/** Whether the first word names that executable. */
+/** Whether argv[0] names this executable. */
 export const runs = ({ argv }: ProcessConfig, file: string): boolean => baseName(argv[0] ?? "") === file

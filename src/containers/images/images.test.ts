@@ -8,7 +8,7 @@ import { parseReference } from "./reference.ts"
 
 const epoch = 1_767_268_800_000_000
 
-/** One Pod on one node, and what becomes of its first container: its log, how it is, and how often it was started again. */
+/** Runs one Pod on one node, and returns its first container's log, state and restart count. */
 function play(
   spec: object,
   seconds: number,
@@ -83,20 +83,20 @@ test.each([
   ["gcr.io/google-samples/hello-app:2.0", true],
   ["ubuntu:24.04", true],
   ["alpine:3", true],
-])("%s is in a registry: %s", (name, isThere) => {
+])("%s exists in a registry: %s", (name, isThere) => {
   const reference = parseReference(name)
   expect("error" in reference ? "no name" : findImage(reference).type === "image").toBe(isThere)
   expect(standIn(name)).toBe(false)
 })
 
-it("of somebody else is a stand-in", () =>
+it("an unknown third-party image gets a stand-in", () =>
   expect([standIn("example.com/shop:1"), standIn("somebody/thing"), standIn("Not A Name")]).toEqual([
     true,
     true,
     false,
   ]))
 
-it("of a database ends where it has no password, and is ready for connections where it has", () => {
+it("the MySQL image exits without a password, and becomes ready with one", () => {
   expect(play(only("mysql:9"), 4)).toMatchObject({
     exit: 1,
     log: expect.arrayContaining([expect.stringContaining("password option is not specified")]) as string[],
@@ -112,13 +112,13 @@ it("of a database ends where it has no password, and is ready for connections wh
   })
 })
 
-test.each(["1.0", "2.0"])("hello-app:%s answers with its own version", (tag) => {
+test.each(["1.0", "2.0"])("hello-app:%s responds with its version", (tag) => {
   const client = { name: "client", image: "busybox", command: ["sh", "-c", "sleep 4; wget -qO- localhost:8080"] }
   const server = { name: "server", image: `gcr.io/google-samples/hello-app:${tag}` }
   expect(play({ containers: [client, server] }, 10).log).toContain(`Version: ${tag}.0`)
 })
 
-it("of Redis answers on its port and to a ping", () => {
+it("the Redis image accepts connections and responds to a ping", () => {
   const { ready, log } = play(
     only("redis", {
       readinessProbe: { tcpSocket: { port: 6379 } },
@@ -130,7 +130,7 @@ it("of Redis answers on its port and to a ping", () => {
   expect(log.at(-1)).toMatch(/^1:M 01 Jan 2026 12:00:1\d\.\d{3} \* Ready to accept connections tcp$/)
 })
 
-it("of Perl computes pi, which takes seconds", () => {
+it("the Perl image computes pi, which takes seconds", () => {
   const { exit, log } = play(only("perl:5.34.0", { command: ["perl", "-Mbignum=bpi", "-wle", "print bpi(2000)"] }), 9)
   expect([exit, log[0]?.slice(0, 22), log[0]?.length, log[0]?.slice(998, 1_002)]).toEqual([
     0,
@@ -142,7 +142,7 @@ it("of Perl computes pi, which takes seconds", () => {
   expect(log[0]?.slice(-6)).toBe("275901")
 })
 
-it("agnhost liveness answers for ten seconds, and is then started again", () => {
+it("agnhost liveness passes its probe for ten seconds, and is then restarted", () => {
   const probe = { httpGet: { path: "/healthz", port: 8080 }, initialDelaySeconds: 3, periodSeconds: 3 }
   expect(
     play(
@@ -155,7 +155,7 @@ it("agnhost liveness answers for ten seconds, and is then started again", () => 
   ).toMatchObject({ restarts: 1 })
 })
 
-it("tells why it ended: by the file that it writes, or by the end of its log", () => {
+it("takes the termination message from its file, or from the end of the log", () => {
   const message = (script: string, terminationMessagePolicy: string): string | undefined =>
     play(only("busybox", { command: ["sh", "-c", script], terminationMessagePolicy }), 4).message
   expect(message("echo because > /dev/termination-log; exit 1", "File")).toBe("because\n")
@@ -164,7 +164,7 @@ it("tells why it ended: by the file that it writes, or by the end of its log", (
   expect(message("echo said", "FallbackToLogsOnError")).toBeUndefined()
 })
 
-it("begins in the directory that its container names, and takes flags alone for its own server's", () => {
+it("starts in the container's workingDir, and passes flag-only args to the image's server", () => {
   expect(
     play(only("busybox", { workingDir: "/tmp", command: ["sh", "-c", "pwd; echo a > x; ls /tmp"] }), 4).log,
   ).toEqual(["/tmp", "x"])
@@ -174,7 +174,7 @@ it("begins in the directory that its container names, and takes flags alone for 
   expect(play(only("nginx", { args: ["sh", "-c", "echo not a server"] }), 4).log).toEqual(["not a server"])
 })
 
-it("runs a script that a volume brings", () => {
+it("runs a script from a volume", () => {
   const map = `POST /api/v1/namespaces/default/configmaps ${JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "scripts" }, data: { "run.sh": "#!/bin/sh\necho ran with $1\nexit 3\n" } })}`
   const spec = {
     volumes: [{ name: "scripts", configMap: { name: "scripts", defaultMode: 0o755 } }],

@@ -1,7 +1,10 @@
 import type { JsonObject } from "../../base/json.ts"
 import { runs, type Image } from "./image.ts"
 
-/** The usual ingress controller. Of its flags only --default-ssl-certificate is read. It serves the classes that name `k8s.io/ingress-nginx`. */
+/**
+ * The ingress-nginx controller. It serves the classes that name `k8s.io/ingress-nginx`. The only flag that it reads is
+ * --default-ssl-certificate.
+ */
 export const ingressNginx: Image = {
   repository: "registry.k8s.io/ingress-nginx/controller",
   tags: /^v1\.\d{1,2}\.\d{1,2}$/,

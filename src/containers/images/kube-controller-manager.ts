@@ -1,6 +1,6 @@
 import { component, flagOf, isLimited } from "./component.ts"
 
-/** Its kubeconfig leads to the API server of its own host, as kubeadm writes it. */
+/** Its kubeconfig points to the API server on its own host, as kubeadm writes it. */
 export const kubeControllerManager = component(
   "kube-controller-manager",
   /^v1\.3\d\.\d{1,2}$/,

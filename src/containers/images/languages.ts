@@ -1,4 +1,4 @@
-// Images of programming languages. They have a shell and know their version; running code is not simulated.
+// Images of programming languages. They have a shell and can print their version; running code is not simulated.
 import type { ProcessConfig } from "../programs/contract.ts"
 import { parseOptions, valued } from "../programs/tools/options.ts"
 import { defineImage, official, ownedBy, type Description, type Starter } from "./description.ts"

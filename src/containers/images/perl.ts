@@ -4,7 +4,7 @@ import { runs, type Image } from "./image.ts"
 
 const digitsMax = 10_000
 
-/** Of Perl only the documentation's Job is known: it prints pi, which takes a few seconds. */
+/** Simulates only the Job from the Kubernetes documentation, which takes a few seconds to print pi. */
 export const perl: Image = {
   repository: "docker.io/library/perl",
   tags: /^(latest|stable|5(\.\d{1,2}(\.\d{1,2})?)?)(-(slim|threaded))?$/,

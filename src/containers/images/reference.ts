@@ -1,11 +1,11 @@
-/** An image's name, taken apart as containerd does. */
+/** An image reference, parsed as containerd does. */
 export interface Reference {
   readonly host: string
   /** Host and path. */
   readonly repository: string
   readonly tag: string
   readonly digest: string
-  /** The whole name with what was left out: "docker.io/library/nginx:latest". */
+  /** The fully qualified name, with defaults filled in: "docker.io/library/nginx:latest". */
   readonly full: string
 }
 
@@ -13,7 +13,7 @@ const pathPattern = /^[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:[
 const tagPattern = /^\w[\w.-]{0,127}$/
 const digestPattern = /^sha256:[0-9a-f]{64}$/
 
-/** Reads "nginx", "nginx:1.27", "example.com/shop@sha256:…"; gives why it is none where it is none. */
+/** Parses a reference such as "nginx", "nginx:1.27" or "example.com/shop@sha256:…", or returns an error. */
 export function parseReference(text: string): Reference | { readonly error: string } {
   const [named = "", digest = ""] = text.split("@", 2)
   const slash = named.indexOf("/")

@@ -5,7 +5,7 @@ export interface Releases {
   readonly series: Readonly<Record<string, number>>
   /** Whether versions have one more number, which is not checked: 22.11.x. */
   readonly anyPatch?: true
-  /** Tags that stand for a series. "latest" is the newest one. */
+  /** Tags that are aliases for a series. "latest" is the newest one. */
   readonly aliases?: Readonly<Record<string, string>>
   /** What may follow the version after a hyphen, or stand alone. */
   readonly variants: RegExp
@@ -24,7 +24,7 @@ function compareVersions(a: string, b: string): number {
   return differences.find((difference) => difference !== 0) ?? 0
 }
 
-/** The full version that a tag stands for; undefined if there is no such tag. */
+/** The full version that a tag resolves to. Undefined if there is no such tag. */
 export function versionOf({ series, anyPatch, aliases = {}, variants }: Releases, tag: string): string | undefined {
   const [first = "", ...rest] = tag.split("-")
   const alias = tag === "latest" || tag === "" ? "" : Object.hasOwn(aliases, first) ? aliases[first] : undefined

@@ -1,4 +1,4 @@
-// What a stand-in assumes about the ports of an image that is not simulated.
+// The ports that a stand-in assumes for an image that is not simulated.
 import { fingerprint } from "../../base/hash.ts"
 import { parseReference } from "./reference.ts"
 
@@ -70,10 +70,10 @@ export function assumptionFor(repository: string, declared: readonly number[], r
   return { ports: "any", text: "answers on every port, because it cannot know where the image listens" }
 }
 
-/** A stand-in has its own digest, so a container's status tells that it runs one. */
+/** A stand-in has its own digest, so it can be recognized from a container's status. */
 export const standInDigest = (full: string, rule: StandInRule): string => `sha256:${fingerprint(`${rule} ${full}`, 4)}`
 
-/** What the container with that status assumes; undefined unless it runs a stand-in. */
+/** The port rule of the container with that status. Undefined unless it runs a stand-in. */
 export function assumptionOf(
   { image = "", imageID = "" }: { readonly image?: string; readonly imageID?: string },
   declared: readonly number[] = [],

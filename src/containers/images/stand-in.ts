@@ -6,7 +6,10 @@ import { serves } from "./starters.ts"
 
 const entrypoint = "/entrypoint"
 
-/** Stands in for an image that is not described: it runs a command that a shell knows, or else a placeholder server. */
+/**
+ * A placeholder for an image outside the catalogue. It runs the command if the shell has it, and otherwise a
+ * placeholder server.
+ */
 export const standIn = (repository: string, rule: StandInRule): Image => ({
   repository,
   tags: /^.+$/,

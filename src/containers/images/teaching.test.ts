@@ -24,7 +24,7 @@ const service = (name: string): object => ({
   spec: { selector: { app: name }, ports: [{ port: 80, targetPort: 8080 }] },
 })
 
-/** A cluster in which these have run for a while, and a Pod to ask from. */
+/** Starts a cluster with these objects and a client Pod, and runs it for a while. */
 function town(objects: readonly object[]): Laptop {
   const laptop = new Laptop()
   laptop.run(20)
@@ -39,7 +39,7 @@ function town(objects: readonly object[]): Laptop {
 const asks = (laptop: Laptop, script: string, within = 5): string =>
   laptop.ask(`kubectl exec asker -- sh -c '${script}'`, within)
 
-it("a server for teaching asks others by their names before it answers, and fails with them unless it has something else to say", () => {
+it("the demo server calls its upstreams by name, and fails with them unless it has a fallback", () => {
   const laptop = town([
     server("back", { TEXT: "goods" }),
     service("back"),
@@ -55,7 +55,7 @@ it("a server for teaching asks others by their names before it answers, and fail
   )
 })
 
-it("it works on so many requests at once, takes its time, and fails as often as it is told", () => {
+it("the demo server applies its capacity, latency and failure rate", () => {
   const laptop = town([
     server("small", { LATENCY_MS: "200", CAPACITY: "1", QUEUE: "1" }),
     service("small"),
@@ -73,7 +73,7 @@ it("it works on so many requests at once, takes its time, and fails as often as 
   expect(Number(failed)).toBeLessThan(30)
 })
 
-it("it starts late, crashes and hangs when it is told to, and a probe notices", () => {
+it("the demo server starts late, crashes or hangs as configured, and probes detect it", () => {
   const probe = { httpGet: { path: "/", port: 8080 }, periodSeconds: 1, failureThreshold: 2 }
   const laptop = town([
     server("late", { START_SECONDS: "5" }, { readinessProbe: probe }),
@@ -93,7 +93,7 @@ it("it starts late, crashes and hangs when it is told to, and a probe notices", 
   expect(laptop.ask("kubectl logs help")).toMatch(/^CALLS +upstream URLs to call/m)
 })
 
-it("it answers what it has begun when it is told to end; one that is killed answers nobody", () => {
+it("the demo server finishes in-flight requests on SIGTERM, unless its shutdown is abrupt", () => {
   const laptop = town([
     server("kind", { LATENCY_MS: "2000" }),
     service("kind"),

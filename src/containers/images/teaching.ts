@@ -4,7 +4,7 @@ import { runs, type Image, type Launch } from "./image.ts"
 import type { ProcessConfig } from "../programs/contract.ts"
 import type { Behaviour, Call } from "../programs/teaching-server.ts"
 
-/** A setting: its variable, what it stands for where it is not given, what it does, and how it is read; undefined where it can't be. */
+/** A setting's default value, description and parser. The parser returns null for an invalid value. */
 interface Setting {
   readonly usual: string
   readonly does: string
@@ -86,7 +86,10 @@ function start(process: ProcessConfig): Launch {
   return { type: "run", program: "teaching-server", config: { ...process, behaviour: own } as unknown as Json }
 }
 
-/** An image of Orrery's own, for lessons: how it behaves stands in the manifest that runs it. `--help` tells what can be set. */
+/**
+ * Orrery's demo server for lessons, configured through environment variables in its manifest. `--help` lists the
+ * settings.
+ */
 export const teaching: Image = {
   repository: "orrery.dev/server",
   tags: /^(latest|1)$/,

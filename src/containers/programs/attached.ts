@@ -10,7 +10,7 @@ type Who = Pick<ProcessAsk, "from" | "tag">
 
 const isSame = (a: Who, b: Who): boolean => a.from === b.from && a.tag === b.tag
 
-/** From now on the asker hears what the container says. */
+/** Attaches a client, which then receives the container's output. */
 export function attach(context: Context, { container }: ProcessConfig, { from, tag }: Who): void {
   context.disk.write(attachedKey(container), deepFreeze([...attachedTo(context, container), { from, tag }]))
 }
@@ -19,8 +19,8 @@ export const isAttached = (context: Context, { container }: ProcessConfig, ask: 
   attachedTo(context, container).some((each) => isSame(each, ask))
 
 /**
- * Somebody who is attached types, has nothing more to say, or is gone. Only what reads once comes to the end of its input with them:
- * others go on, for the next who attaches.
+ * Handles input, end of input or a disconnect from an attached client. The container's stdin closes only if it has
+ * `stdinOnce`. Otherwise it stays open for the next client.
  */
 export function hearAttached(runs: Runs, context: Context, config: ProcessConfig, ask: Who & InputAsk): void {
   const { container, reads } = config

@@ -4,7 +4,7 @@ import type { Answer } from "../../net/resolver.ts"
 import type { NetError } from "../../net/sockets.ts"
 import type { WebRequest, WebResponse } from "../../net/web.ts"
 
-/** A request in a protocol other than HTTP. Each one stands for a whole connection. */
+/** A request in a protocol other than HTTP. Each one models a whole connection. */
 export interface ProtocolRequest {
   readonly type: "container/request"
   readonly protocol: "redis" | "mysql" | "postgres" | "dns" | "text"
@@ -35,7 +35,7 @@ export interface Call {
   readonly limitMicros?: number
 }
 
-/** Asks a name server and returns its answer, whatever that is. */
+/** Queries a name server and returns its response, including an error response. */
 export interface Lookup {
   readonly type: "resolve"
   readonly raw: true
@@ -52,10 +52,10 @@ export interface DnsReply {
 
 const delayMicrosMax = 365 * 24 * 3_600_000_000
 
-/** A delay that a user gave, as one that a timer accepts. */
+/** Converts a user-supplied delay to one that a timer accepts. */
 export const delayOf = (micros: number): number => Math.min(Math.max(1, Math.round(micros) || 1), delayMicrosMax)
 
-/** A user's seconds in microseconds; `usual` unless they are a positive number. */
+/** Converts user-supplied seconds to microseconds. Returns `usual` unless they are a positive number. */
 export const microsOf = (text: string | undefined, usual: number): number =>
   Number(text) > 0 ? delayOf(Number(text) * 1_000_000) : usual
 
@@ -77,6 +77,6 @@ export function errnoOf(why: CallFailure): { readonly errno: number; readonly te
   return { errno: 104, text: "Connection reset by peer" }
 }
 
-/** The message of a reply in the caller's own protocol; undefined if another kind of server answered. */
+/** The message of a reply in the caller's own protocol. Undefined if another kind of server responded. */
 export const replyIn = <T>(result: CallResult): T | undefined =>
   result.type === "done" && result.response?.type === "reply" ? (result.response.message as T) : undefined

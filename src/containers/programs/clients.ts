@@ -141,7 +141,7 @@ function send(clients: Clients, context: Context, { address }: ProcessConfig, fl
   return connection
 }
 
-/** Takes a message that is for a client; false if it is not. */
+/** Handles a message for a network client. Returns false for any other message. */
 export function hearClients(runs: Runs, context: Context, config: ProcessConfig, body: Body): boolean {
   const { clients } = runs
   if (!clients) return false

@@ -5,7 +5,7 @@ import { teachingServer } from "./teaching-server.ts"
 import { webServer } from "./web-server.ts"
 import { webhookServer } from "./webhook-server.ts"
 
-/** What the processes of containers run, by name. */
+/** The programs that container processes run, by name. */
 export const containerPrograms: Readonly<Record<string, Program>> = {
   shell: shell as Program,
   task: task as Program,

@@ -6,7 +6,7 @@ import { over } from "./run-output.ts"
 import type { Runs } from "./run-state.ts"
 import { bindError } from "../security.ts"
 
-/** A command listens on a port of the Pod: the process claims it once, and keeps it. */
+/** Starts a command listening on a port of the Pod. The process binds the port once and keeps it. */
 export function listen(
   runs: Runs,
   context: Context,
@@ -28,7 +28,10 @@ export function listen(
 
 const isPortAsk = (ask: ProcessAsk): ask is ProcessAsk & PortAsk => "binding" in ask
 
-/** Takes what is asked at a port on which a command listens or did; false where it is none. Who listened is done with the first that comes. */
+/**
+ * Handles a request to a port on which a command listens or has listened. Returns false for any other request. The
+ * command exits after its first connection.
+ */
 export function onPort(runs: Runs, context: Context, config: ProcessConfig, ask: ProcessAsk): boolean {
   const listening =
     runs.ports.size > 0 && isPortAsk(ask)

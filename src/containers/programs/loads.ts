@@ -32,7 +32,7 @@ export function endLoad(runs: Runs, context: Context, run: number): void {
   if (container !== undefined) setLoad(context, container, `run/${run}`)
 }
 
-/** A shell has looped without waiting for anything: it goes on when it has had this much CPU time. */
+/** Handles a shell that loops without waiting. It resumes once it has had this much CPU time. */
 export function spin(context: Context, config: ProcessConfig, run: number, micros: Micros): void {
   if (cgroupOf(context.disk, config.container)) compute(context, config, micros)
   wake(context, run, finishAt(context, config, context.now, micros, run) - context.now)

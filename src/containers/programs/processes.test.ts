@@ -13,7 +13,7 @@ const pod = (name: string, script: string, fields: object = {}): object => ({
   },
 })
 
-/** A cluster with these Pods, some seconds later. */
+/** Starts a cluster with these Pods and runs it for some seconds. */
 function town(pods: readonly object[], seconds = 25): Laptop {
   const laptop = new Laptop()
   laptop.ask("kubectl apply -f -", seconds, JSON.stringify({ apiVersion: "v1", kind: "List", items: pods }))
@@ -22,8 +22,8 @@ function town(pods: readonly object[], seconds = 25): Laptop {
 
 const logs = (laptop: Laptop, name: string): string => laptop.ask(`kubectl logs ${name}`).replace(/\[0\]$/, "")
 
-describe("what runs in a container", () => {
-  it("hears that it is to end where it has a trap for that, and says so; else it is ended when its grace is over", () => {
+describe("processes in a container", () => {
+  it("run their SIGTERM trap, or are killed when the grace period ends", () => {
     const laptop = town([
       pod("waits", "trap 'echo bye; exit 0' TERM; echo up; sleep 9999 & wait"),
       pod("loops", "trap 'echo enough; exit 3' TERM; while true; do sleep 1; done"),
@@ -46,7 +46,7 @@ describe("what runs in a container", () => {
     expect(Object.fromEntries(ends)).toEqual({ waits: 0, loops: 3, deaf: 137 })
   })
 
-  it("goes on beside what follows it, is waited for, and is ended", () => {
+  it("run in the background, and can be waited for and killed", () => {
     const laptop = town([
       pod(
         "jobs",
@@ -64,7 +64,7 @@ describe("what runs in a container", () => {
     expect(logs(laptop, "cut")).toBe("y\ny\n0\n")
   })
 
-  it("that begins ever more of itself, or commands that end at once, holds nobody else up", () => {
+  it("that fork-bomb or busy-loop do not block other Pods", () => {
     const laptop = town(
       [
         pod("bomb", "f() { f | f & }; f; sleep 60"),
@@ -77,7 +77,7 @@ describe("what runs in a container", () => {
     expect(logs(laptop, "bomb")).toContain("sh: can't fork: Resource temporarily unavailable\n")
   })
 
-  it("becomes the server that its script ends with, which ends when it is told to", () => {
+  it("exec the server that ends their script, which exits on SIGTERM", () => {
     const laptop = town([
       pod(
         "web",
@@ -92,7 +92,7 @@ describe("what runs in a container", () => {
     expect(laptop.ask("kubectl get pod web --no-headers")).toMatch(/^web +0\/1 +Completed/)
   })
 
-  it("says something in the container's log from a command beside it, as hooks do", () => {
+  it("write to the container's log through /proc/1/fd, as hooks do", () => {
     const laptop = town([
       pod("box", "sleep 3600", {
         lifecycle: { postStart: { exec: { command: ["sh", "-c", "echo begun > /proc/1/fd/1"] } } },
@@ -102,7 +102,7 @@ describe("what runs in a container", () => {
     expect(logs(laptop, "box")).toBe("begun\nthere\n")
   })
 
-  it("reads what is typed for a command, as it comes", () => {
+  it("read an exec session's stdin as it is typed", () => {
     const laptop = town([pod("box", "sleep 3600")])
     const run = laptop.enter("kubectl exec -i box -- sh -c 'read name; echo hello $name; grep -v no; echo end'", {
       shell: "1",

@@ -9,33 +9,33 @@ import type { Outcome } from "./contract.ts"
 
 export type Wish = Extract<Done, { readonly type: "get" | "ping" | "resolve" }> | Call | Lookup
 
-/** What a command asked for, and how far it came. */
+/** A command's network request and its progress. */
 export interface Asked {
   readonly wish: Wish
-  /** Where the name has led to. */
+  /** The resolved address. */
   readonly address: string
-  /** Names that nobody has, and what was said of them. */
+  /** The candidate names that did not resolve, with their DNS response codes. */
   readonly missed: readonly Pick<Answer, "name" | "code">[]
 }
 
 /** How a request of a command ended. */
 export type End =
   | { readonly type: "resolved"; readonly server: string; readonly answer: Answer }
-  /** Its name leads nowhere; `server` answered, where one did. */
+  /** The name did not resolve. `server` is the name server that responded, if any. */
   | { readonly type: "unresolved"; readonly server: string | undefined }
-  /** Its time was over, while it asked for a name or later. */
+  /** It timed out, during DNS resolution or afterwards. */
   | { readonly type: "late"; readonly resolving: boolean }
   | { readonly type: "failed"; readonly why: NetError["code"] }
   | { readonly type: "got"; readonly result: Outcome["result"] }
-  /** Who has the address has answered. */
+  /** The host replied to a ping. */
   | { readonly type: "echoed" }
 
-/** What a command comes to. */
+/** A command's exit code and output. */
 export interface Ended {
   readonly code: number
   readonly output: string
   readonly errors: string
-  /** It has said that, and goes on as another command after a while. */
+  /** After printing the output, continue as this command after a delay. */
   readonly again?: { readonly micros: number; readonly argv: readonly string[] }
   /** The result of a {@link Call}, which prints nothing. */
   readonly called?: CallResult
@@ -46,7 +46,7 @@ interface Around {
   readonly waitedMicros: number
 }
 
-/** Says how a request ended as its command does, and keeps the page where it is asked to. */
+/** Formats a request's result as its command would, and saves the response body if requested. */
 export function sayEnd(request: Asked, end: End, around: Around): Ended {
   const { wish } = request
   if (wish.type === "call" || "raw" in wish) return { ...prints(""), called: resultOf(request, end) }
@@ -123,7 +123,10 @@ function curl(wish: Get, end: End, { files, waitedMicros }: Around): Ended {
   return end.why === "reset" ? says(56, "Recv failure: Connection reset by peer") : says(7, cannot)
 }
 
-/** The page is written where it was asked for, unless its status makes a failure of it. curl prints what it gets, whatever the status. */
+/**
+ * Writes the response body to its destination, unless `failure` rejects the status. curl prints the body for any
+ * status.
+ */
 function page(
   { result }: Extract<End, { readonly type: "got" }>,
   wish: Get,
@@ -139,7 +142,7 @@ function page(
   return problem === undefined ? prints(after) : fails(1, `${wish.client}: can't open '${wish.into}': ${problem}\n`)
 }
 
-/** Of a refused connection it says nothing, unless it is asked twice to be verbose. */
+/** nc reports a refused connection only with -vv. */
 function nc(request: Asked, { host, port, path, quiet, fail, sends }: Get, end: End): Ended {
   const place = `${host} (${seen(request)}:${port})`
   if (end.type === "unresolved" || (end.type === "late" && end.resolving))
@@ -164,10 +167,10 @@ function nc(request: Asked, { host, port, path, quiet, fail, sends }: Get, end: 
 
 const second = 1_000_000
 const millisOf = (micros: number): string => (micros / 1_000).toFixed(3)
-/** Times that are kept of one that goes on and on. */
+/** The maximum number of round-trip times kept for an endless ping. */
 const timesMax = 1_000
 
-/** Says what came of one question, and asks again a second after it; at the end what came of all. */
+/** Prints the result of one ping and schedules the next a second after it. After the last, prints the statistics. */
 function pinged({ address }: Asked, wish: Ping, end: End, { waitedMicros }: Around): Ended {
   const { host, before, count } = wish
   if (end.type === "unresolved" || (end.type === "late" && end.resolving))

@@ -1,10 +1,10 @@
 import type { Context } from "../../sim/types.ts"
 import { change, wake, type Runs } from "./run-state.ts"
 
-/** Thrown where a command wants to read all that there is, and more may come: it is begun again then. */
+/** Thrown when a command needs all of its input but more may arrive. The command is restarted when it does. */
 export class NotYet extends Error {}
 
-/** What a run reads next: a text, or null at its end, or undefined where there is nothing yet. */
+/** Consumes a run's available input. Returns null at end of input, or undefined if there is nothing yet. */
 export function take(runs: Runs, number: number): string | null | undefined {
   const run = runs.active.get(number)
   if (!run) return null
@@ -17,7 +17,7 @@ export function take(runs: Runs, number: number): string | null | undefined {
   return run.readsOn ? take(runs, run.parent) : undefined
 }
 
-/** All that a run reads, once that is complete; see {@link NotYet}. */
+/** Consumes all of a run's input. Throws {@link InputPending} if it is not complete. */
 export function takeAll(runs: Runs, number: number): string {
   let all = ""
   for (let text = take(runs, number); text !== null; text = take(runs, number)) {
@@ -30,7 +30,7 @@ export function takeAll(runs: Runs, number: number): string {
   return all
 }
 
-/** What was read and is not to be read yet. */
+/** Puts text back as a run's unread input. */
 function hold(runs: Runs, number: number, text: string): void {
   const shell = runs.active.get(number)?.shell
   if (shell) change(runs, number, { shell: { ...shell, input: text } })
@@ -55,13 +55,13 @@ export function readsStandardInput(runs: Runs, number: number): boolean {
   return run?.shell.open === true && (run.parent === 0 || (run.readsOn && readsStandardInput(runs, run.parent)))
 }
 
-/** Whether more may come for a run to read. */
+/** Whether more input may arrive for a run. */
 export function isOpen(runs: Runs, number: number): boolean {
   const run = runs.active.get(number)
   return run !== undefined && run.shell.open && (!run.readsOn || isOpen(runs, run.parent))
 }
 
-/** Gives a run more to read; false where it has ended. */
+/** Appends to a run's input. Returns false if the run has ended. */
 export function give(runs: Runs, context: Context, number: number, text: string): boolean {
   const run = runs.active.get(number)
   if (!run) return false
@@ -70,10 +70,10 @@ export function give(runs: Runs, context: Context, number: number, text: string)
   return true
 }
 
-/** The most characters that wait to be read. */
+/** The maximum size of a run's unread input, in characters. */
 const inputMax = 1_000_000
 
-/** Nothing more will come for a run to read. */
+/** Closes a run's input. */
 export function close(runs: Runs, context: Context, number: number): void {
   const run = runs.active.get(number)
   if (run) change(runs, number, { shell: { ...run.shell, open: false } })

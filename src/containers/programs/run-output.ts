@@ -7,16 +7,19 @@ import { change, forkMicros, releaseClients, wake, type Run, type Runs } from ".
 import { compute } from "./usage.ts"
 import { endLoad } from "./loads.ts"
 
-/** The most characters that are kept for who asked for a run, as a kubelet keeps of a probe's output. */
+/** The maximum output buffered for an exec's caller, in characters. A kubelet also truncates a probe's output. */
 const saidMax = 1_000_000
 
-/** A run says something: to who reads it, to the run whose command it is, which may want it elsewhere, to who asked, or to the log. */
+/**
+ * Routes a run's output to the next pipeline stage, its parent run (which may redirect it), its exec caller, or the
+ * container's log.
+ */
 export function tell(runs: Runs, context: Context, config: ProcessConfig, number: number, piece: Piece): void {
   const run = runs.active.get(number)
   if (!run || piece.text === "") return
   if (piece.first) say(context, config, piece.text)
   else if (run.feeds > 0 && piece.fd === 1) {
-    // Nobody reads any more: SIGPIPE.
+    // The reader has exited: SIGPIPE.
     if (!give(runs, context, run.feeds, piece.text)) end(runs, context, config, number, 141)
   } else if (run.isJob) tell(runs, context, config, run.parent, piece)
   else if (run.parent > 0) utterTo(runs, context, config, run.parent, piece)
@@ -28,7 +31,7 @@ export function tell(runs: Runs, context: Context, config: ProcessConfig, number
   else say(context, config, piece.text)
 }
 
-/** The command that a run waits for says something. */
+/** Writes output from the command that a run is waiting for, through that command's redirections. */
 export function utterTo(runs: Runs, context: Context, config: ProcessConfig, number: number, piece: Piece): void {
   const run = runs.active.get(number)
   if (!run?.waits || piece.text === "") return
@@ -37,7 +40,7 @@ export function utterTo(runs: Runs, context: Context, config: ProcessConfig, num
   for (const each of said) tell(runs, context, config, number, each)
 }
 
-/** The command that a run waited for is over: the run goes on, or ends with it. */
+/** Completes the command that a run was waiting for. The run then continues or ends. */
 export function over(
   runs: Runs,
   context: Context,
@@ -53,7 +56,7 @@ export function over(
   if (settled(runs, context, config, number, waits, outcome)) wake(context, number, forkMicros(runs))
 }
 
-/** Brings what a command has said to its place; false where the run has ended with it. */
+/** Writes a finished command's output through its redirections. Returns false if the run has ended as a result. */
 export function settled(
   runs: Runs,
   context: Context,
@@ -71,7 +74,7 @@ export function settled(
   return runs.active.has(number)
 }
 
-/** A run has ended, and what ran for it; what went on beside a script goes on. */
+/** Ends a run and its children. A nested script's background jobs keep running. */
 export function end(runs: Runs, context: Context, config: ProcessConfig, number: number, code: number): void {
   const run = runs.active.get(number)
   if (!run) return
@@ -84,7 +87,7 @@ export function end(runs: Runs, context: Context, config: ProcessConfig, number:
   else exitWith(context, config, code)
 }
 
-/** The run that waits for it is told. */
+/** Notifies the parent run that a child has ended. */
 function ended(runs: Runs, context: Context, config: ProcessConfig, run: Run, number: number, code: number): void {
   const parent = runs.active.get(run.parent)
   if (!parent) return
@@ -106,7 +109,7 @@ function ended(runs: Runs, context: Context, config: ProcessConfig, run: Run, nu
     })
 }
 
-/** It is gone, with all that runs for it. */
+/** Removes a run and all its descendants. */
 export function remove(runs: Runs, context: Context, number: number): void {
   for (const [other, { parent }] of runs.active.clone().entries()) if (parent === number) remove(runs, context, other)
   endLoad(runs, context, number)

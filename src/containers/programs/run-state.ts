@@ -14,15 +14,15 @@ interface ToolProgress {
   readonly input: string
 }
 
-/** The commands and scripts that run in a container: its own, and those that are executed beside it. */
+/** The commands and scripts that run in a container: its main process and any execs. */
 export interface Runs {
   next: number
   readonly active: Table<number, Run>
-  /** What runs wait for of the network, by run. */
+  /** Network requests in progress, by run. */
   readonly requests: Table<number, Request>
-  /** Ports that were listened on, and by which run last. */
+  /** The ports that have been listened on, with the last run that did so. */
   readonly ports: Table<number, Listening>
-  /** Set where the container's own process is to go on as a program of its image. */
+  /** Set when the main process is about to exec one of the image's programs. */
   becomes: Becoming | undefined
   /** Absent until curl, wget or dig has run. */
   clients?: Clients
@@ -31,7 +31,7 @@ export interface Runs {
 export interface Clients {
   readonly flows: Flows
   readonly net: Sockets
-  /** By flow: its run, how many asks it has sent, and its TLS connection. */
+  /** By flow: its run, how many requests it has sent, and its TLS connection. */
   readonly calls: Table<number, { readonly run: number; readonly count: number; readonly connection: string }>
 }
 
@@ -46,38 +46,41 @@ interface Becoming {
   readonly env: Readonly<Record<string, string>>
 }
 
-/** One of them: a shell, whose script may be a single command. Frozen. */
+/** One running shell, whose script may be a single command. Frozen. */
 export interface Run {
   readonly script: Script
   readonly shell: ShellState
-  /** The command, or the commands of a pipe, that it waits for. */
+  /** The command or pipeline that it is waiting for. */
   readonly waits: (Wanted & { readonly progress?: ToolProgress }) | WantedPipeline | undefined
-  /** The run whose command this one is, or 0; and who asked for it from outside. Without either it is the container's own. */
+  /** The parent run, or 0, and the exec's caller, if any. A run with neither is the container's main process. */
   readonly parent: number
   readonly asker: Asker | undefined
-  /** What it has said, for who asked and is told at its end. */
+  /** The output buffered for the exec's caller, which is returned when the run ends. */
   readonly said: string
-  /** The run that reads what it says, or 0. */
+  /** The run that reads its output through a pipe, or 0. */
   readonly feeds: number
-  /** Whether it reads what its parent reads, behind what it has itself. */
+  /** Whether it reads its parent's input after its own. */
   readonly readsOn: boolean
-  /** Whether it goes on as soon as there is more to read. */
+  /** Whether it is blocked until more input arrives. */
   readonly hungry: boolean
-  /** How far a command has come that reads line by line. */
+  /** The state of a command that reads line by line. */
   readonly filter: { readonly held: string; readonly inner: unknown } | undefined
-  /** Of a pipe: how many of its commands still run, and the codes of the others, by their run. */
+  /** For a pipeline: the number of stages still running, and the exit codes of the others, by run. */
   readonly pipe: { readonly left: number; readonly codes: Readonly<Record<number, number>> } | undefined
-  /** Whether it goes on beside its parent (`&`); what goes on beside this one: its code, or null as long as it runs; what of that it waits for. */
+  /**
+   * Whether it is a background job (`&`). `jobs` has the exit codes of its own jobs, or null while they run. `awaits`
+   * lists the jobs that it is waiting for.
+   */
   readonly isJob: boolean
   readonly jobs: Readonly<Record<number, number | null>>
   readonly awaits: readonly number[] | undefined
   /** Set once one of its commands has put a load on the control group of that container. */
   readonly loadedContainer?: string
-  /** A shell that takes its script from what it reads, and whether that comes from a terminal. */
+  /** Set for a shell that reads its commands from stdin. `tty` is whether that is a terminal. */
   readonly session: { readonly argv: readonly string[]; readonly tty: boolean } | undefined
 }
 
-/** It is time for a run to go on: with that command, or as it is. */
+/** Resumes a run, with the command in `argv` if there is one. */
 export interface RunTimer extends Body {
   readonly type: "run/wake" | "run/limit"
   readonly run: number
@@ -110,22 +113,22 @@ const idle: Run = deepFreeze({
   session: undefined,
 })
 
-/** Keeps a new run; gives its number. */
+/** Adds a run and returns its number. */
 export function add(runs: Runs, fields: Partial<Run>): number {
   const number = runs.next++
   runs.active.set(number, deepFreeze({ ...idle, ...fields }))
   return number
 }
 
-/** Changes what is known of a run; nothing where it has ended. */
+/** Updates a run. Does nothing if it has ended. */
 export function change(runs: Runs, number: number, fields: Partial<Run>): void {
   const run = runs.active.get(number)
   if (run) runs.active.set(number, deepFreeze({ ...run, ...fields }))
 }
 
 /**
- * What it costs to begin a process, in microseconds: more where many run, which share the machine. A loop over commands that end at once, or
- * processes that begin ever more of themselves, would else stop the world.
+ * The cost of starting a process, in microseconds. It is higher when many processes share the machine. Without it, a
+ * loop of instant commands or a fork bomb would stall the simulation.
  */
 export const forkMicros = ({ active }: Pick<Runs, "active">): number => (active.size > 20 ? 200_000 : 1_000)
 
@@ -134,7 +137,10 @@ export function wake(context: Context, run: number, micros = 1, argv?: readonly 
   context.timer(`run/${run}`, (context.now + Math.max(1, micros)) as Micros, timer)
 }
 
-/** Whether nothing comes behind a run's present command, in no shell around it: then the container's own process goes on as that command, as small shells have it. */
+/**
+ * Whether the run's current command is the last one in it and in all enclosing shells. If so, the main process execs
+ * that command, as minimal shells do.
+ */
 export function isLast(runs: Pick<Runs, "active">, number: number): boolean {
   const run = runs.active.get(number)
   if (
@@ -150,7 +156,7 @@ export function isLast(runs: Pick<Runs, "active">, number: number): boolean {
   return run.parent === 0 || isLast(runs, run.parent)
 }
 
-/** The run that is the container's own process: the first, or what that goes on as. */
+/** The run that is the container's main process: the first run, or the one that it has exec'd. */
 export function ownRun({ active }: Runs): number {
   let own = 1
   for (let next: number | undefined = own; next !== undefined;) {

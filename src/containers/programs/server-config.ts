@@ -2,43 +2,43 @@ import type { Json } from "../../base/json.ts"
 import type { ProcessConfig } from "./contract.ts"
 import type { HandlerName } from "./servers/index.ts"
 
-/** What kind of server it is. */
+/** The configuration of a simulated server. */
 export interface ServerConfig extends ProcessConfig {
   readonly server: {
     /** The program that starts the server and handles its requests, in place of the fields below. */
     readonly handler?: HandlerName
-    /** Whether it answers on every port of the Pod that no other process has. */
+    /** Whether it listens on every port of the Pod that no other process has bound. */
     readonly anyPort?: boolean
     /** Whether a directory without an index.html is listed. */
     readonly listsDirectories?: boolean
     /** Whether it keeps running after SIGTERM. */
     readonly ignoresTerm?: boolean
-    /** The directory whose files are its pages, if it has one. */
+    /** Its document root, if any. */
     readonly root?: string
-    /** The page for every path that has none of its own; without it such paths are 404. */
+    /** The page for any path that has no other. Without it, such paths return 404. */
     readonly otherwise?: string
-    /** Pages that are no files. */
+    /** Fixed pages by path. */
     readonly pages?: Readonly<Record<string, string>>
-    /** Whether it answers to gRPC's health checks. */
+    /** Whether it supports gRPC health checks. */
     readonly health?: boolean
-    /** How long an answer needs a processor, where that is long; others wait meanwhile. */
+    /** The CPU time per request, if significant. Other requests wait in the meantime. */
     readonly workMicros?: number
-    /** From so long after its start on every answer is an error (500). */
+    /** This long after it starts, every response becomes a 500. */
     readonly failsAfterMicros?: number
-    /** What it says when it starts, and when it is told to end. */
+    /** Logged at startup and on SIGTERM. */
     readonly greeting?: string
     readonly farewell?: string
-    /** The line that it says for an answer; without it none. */
+    /** The access log format. Without it, requests are not logged. */
     readonly access?: "combined" | "common" | "bootcamp"
-    /** What it says, and exits with, when another process of the Pod has its port. */
+    /** The log message and exit code when another process in the Pod has its port. */
     readonly taken?: string
     readonly takenCode: number
-    /** What it exits with when it is told to end. */
+    /** The exit code on SIGTERM. */
     readonly termCode: number
   }
 }
 
-/** A config for this program, as the runtime hands it over. */
+/** Builds this program's configuration, in the form that the runtime passes to it. */
 export const serverConfig = (
   process: ProcessConfig,
   server: ServerConfig["server"],

@@ -9,11 +9,13 @@ const shells: readonly string[] = ["sh", "ash", "bash"]
 
 const nameOf = (argv: readonly string[]): string => (argv[0] ?? "").replace(/^.*\//, "")
 
-/** Whether it is a shell that takes its script from what it reads. */
+/** Whether argv starts a shell that reads its commands from stdin. */
 export const isSession = (argv: readonly string[]): boolean =>
   shells.includes(nameOf(argv)) && argv.slice(1).every((word) => /^-(?!.*c)|^--login$/.test(word))
 
-/** The next line of a shell that takes its script from what it reads: it waits for it, runs it, or ends behind the last one. */
+/**
+ * Advances a shell that reads its commands from stdin. It runs the next line, waits for one, or exits at end of input.
+ */
 export function nextLine(
   runs: Runs,
   context: Context,
@@ -43,16 +45,16 @@ export function nextLine(
   wake(context, number)
 }
 
-/** What is run next; null behind the last line, undefined where it has not come yet. */
+/** The next line to run. Null at end of input, or undefined if it has not arrived yet. */
 function lineOf({ shell: { input, open }, session }: Run): string | null | undefined {
   if (input === "") return open ? undefined : null
-  // All of a script that is piped is there: its commands may have several lines.
+  // A piped script is complete, so run all of it at once. Its commands may span lines.
   if (!open && !session?.tty) return input
   const length = input.indexOf("\n")
   return length < 0 ? (open ? undefined : input) : input.slice(0, length)
 }
 
-/** What a shell at a terminal shows before it reads a line. */
+/** The prompt of an interactive shell. */
 function promptOf(
   { argv, tty }: NonNullable<Run["session"]>,
   { directory }: ShellState,
@@ -64,5 +66,5 @@ function promptOf(
     : `${directory === "/root" ? "~" : directory} # `
 }
 
-/** The same script with a last step that does nothing: whoever comes behind it has not been ended by a command. */
+/** Appends a no-op step. Reaching it shows that the line finished normally, rather than a command exiting the shell. */
 const finishesLine = (script: Script): Script => [...script, { type: "jump", target: script.length + 1 }]

@@ -6,7 +6,7 @@ import { containerLog } from "../log-lines.ts"
 
 const epoch = 1_767_268_800_000_000
 
-/** Pods of one node, each with the script of its container, and what that has said and come to after so many seconds. */
+/** Runs a Pod with these containers for some seconds. Returns a function that gives a container's log and exit code. */
 function play(containers: readonly object[], seconds: number): (name: string, container?: string) => string {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"], delays: { pull: "500ms" } })
   const story = new PodStory(script)
@@ -31,7 +31,7 @@ const shell = (name: string, ...command: readonly string[]): object => ({
   volumeMounts,
 })
 
-test("commands of a small image do what they say, in simulated time", () => {
+test("the commands of a minimal image work in simulated time", () => {
   const said = play(
     [
       shell(

@@ -16,14 +16,14 @@ import { restingUsage } from "../resources/resting.ts"
 interface ShellProcess {
   readonly config: ProcessConfig
   readonly runs: Runs
-  /** The program that it has become, and that one's memory. */
+  /** The program that the shell has exec'd, and its state. */
   program: string
   memory: State
   /** A fault that came before the script started its server. */
   impaired?: Body
 }
 
-/** What a shell can become, as `exec` has it; small shells do that with their last command of themselves. */
+/** The programs that a shell can `exec`. Minimal shells do this automatically for their last command. */
 const others: Readonly<Record<string, Program>> = {
   task: task as Program,
   "teaching-server": teachingServer as Program,
@@ -31,8 +31,8 @@ const others: Readonly<Record<string, Program>> = {
 }
 
 /**
- * Runs what a container was told to run: a command or a script. As the first process of its container it does not end when it is
- * told to, unless it has a trap for that (SIGTERM has no effect on process 1 without a handler): it is ended when its grace is over.
+ * Runs a container's command or script. As PID 1 it ignores SIGTERM unless it has a trap, so it is killed when its
+ * grace period ends.
  */
 export const shell: Program<ShellProcess> = {
   name: "shell",
@@ -52,7 +52,7 @@ export const shell: Program<ShellProcess> = {
   },
 }
 
-/** Goes on as a program of the container's image, if that has one of this name. */
+/** Execs one of the image's programs, if it has one of this name. */
 function become(state: ShellProcess, context: Context, { run, argv, env }: NonNullable<Runs["becomes"]>): void {
   const { config, runs } = state
   const [file = ""] = argv

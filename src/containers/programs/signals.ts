@@ -5,7 +5,7 @@ import type { ProcessConfig } from "./contract.ts"
 import { end, over } from "./run-output.ts"
 import { change, ownRun, type Runs } from "./run-state.ts"
 
-/** `wait`: until what goes on beside a run is over, or some of it. */
+/** `wait`: blocks until all of a run's background jobs, or the listed ones, have ended. */
 export function waitFor(runs: Runs, number: number, [, ...words]: readonly string[]): Ended | undefined {
   const { jobs = {} } = runs.active.get(number) ?? {}
   const wanted = words.length > 0 ? words.map(Number) : Object.keys(jobs).map(Number)
@@ -16,7 +16,7 @@ export function waitFor(runs: Runs, number: number, [, ...words]: readonly strin
   return undefined
 }
 
-/** `kill`: number 1 is the container's own process, which may be a server. */
+/** `kill`. PID 1 is the container's main process, which may be a server. */
 export function kill(runs: Runs, context: Context, config: ProcessConfig, [, ...words]: readonly string[]): Ended {
   const [first = ""] = words
   const named = first.startsWith("-")
@@ -27,12 +27,15 @@ export function kill(runs: Runs, context: Context, config: ProcessConfig, [, ...
   const term: TermSignal = { type: "signal/term" }
   for (const each of numbers)
     if (each !== "1") signalled(runs, context, config, Number(each), signal)
-    // Its kernel keeps the first process of a container from signals that it does not expect.
+    // The kernel does not deliver a signal to a container's PID 1 unless it has a handler for it.
     else if (signal === "TERM") context.send(context.self, 0, (context.now + 1) as Context["now"], term)
   return done(0)
 }
 
-/** A signal reaches a run: it does what it was told to do then, between two commands, or ends. The container's own process does not end of it. */
+/**
+ * Delivers a signal to a run. It runs the trap between two commands, or else terminates. The container's main process
+ * is not terminated.
+ */
 export function signalled(runs: Runs, context: Context, config: ProcessConfig, number: number, signal: string): void {
   const run = runs.active.get(number)
   if (!run || signal === "0") return

@@ -5,7 +5,7 @@ import { noRuns, type Runs } from "./run-state.ts"
 import { compute } from "./usage.ts"
 import { finishAt } from "../resources/cpu.ts"
 
-/** A process that works for a while, says what came of it, and ends. */
+/** A process that works for a while, prints its result and exits. */
 export interface TaskConfig extends ProcessConfig {
   readonly task: { readonly says: string; readonly code: number; readonly micros: number }
 }

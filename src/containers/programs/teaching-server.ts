@@ -10,14 +10,14 @@ import { compute, hold } from "./usage.ts"
 import { finishAt, isNodeBusy } from "../resources/cpu.ts"
 import { mayBind } from "../security.ts"
 
-/** How the server behaves; its image says what each means (images/teaching.ts). */
+/** The server's settings. They are documented in images/teaching.ts. */
 export interface Behaviour {
   readonly text: string
   readonly port: number
   readonly latencyMillis: number
   readonly jitterMillis: number
   readonly processorMillis: number
-  /** 0: as many as come. */
+  /** 0: unlimited. */
   readonly capacity: number
   readonly queue: number
   readonly failPercent: number
@@ -43,7 +43,7 @@ export interface TeachingConfig extends ProcessConfig {
 
 type Get = Extract<ProcessAsk, { readonly type: "container/get" }>
 
-/** A request that is worked on: since when, and what those have said that were asked for it. Frozen. */
+/** A request being processed: its start time, and the upstream responses so far. Frozen. */
 interface Work {
   readonly since: Micros
   readonly heard: readonly string[]
@@ -52,24 +52,24 @@ interface Work {
 interface TeachingServer {
   readonly config: TeachingConfig
   readonly runs: Runs
-  /** Requests without an answer: where the process ends, whoever asked hears of it from the network. */
+  /** Requests without a response. If the process exits, the network stack resets them. */
   readonly unanswered: Table<number, Get>
   readonly work: Table<number, Work>
   readonly waiting: Table<number, true>
-  /** What it asks others, by number, and for which request. */
+  /** Upstream calls in flight, by number, with the request that each belongs to. */
   readonly calls: Table<number, { readonly work: number; readonly request: Request }>
   stage: "starting" | "serving" | "hung" | "ending"
-  /** Until when it has something to compute. */
+  /** When its queued CPU work finishes. */
   busyUntil: Micros
   next: number
-  /** A fault makes it answer every request with 503. */
+  /** Set by a fault. Every request then gets a 503. */
   failing: boolean
 }
 
-/** How long an answer needs a processor where nothing is said of that: no time that anybody would notice. */
+/** The default CPU time per request, which is negligible. */
 const answerMicros = 500
 
-/** The memory that a request takes as long as it has no answer. */
+/** The memory used per request in flight. */
 const requestBytes = 1_048_576
 
 interface Moment extends Body {
@@ -77,7 +77,10 @@ interface Moment extends Body {
   readonly work: number
 }
 
-/** A server that behaves as its settings say: slow, small, failing, late, or one that needs others. */
+/**
+ * A demo server that can be configured to be slow, limited in capacity, failing, slow to start, or dependent on
+ * upstreams.
+ */
 export const teachingServer: Program<TeachingServer> = {
   name: "teaching-server",
   graceful: true,
@@ -170,7 +173,7 @@ function onAsk(state: TeachingServer, context: Context, ask: ProcessAsk): void {
   if (ask.type === "container/connect") return answerAsk(context, ask, { type: "connected" })
   if (ask.type === "container/request") return answerAsk(context, ask, { type: "http", status: 400, body: "" })
   if (ask.type !== "container/get") return
-  // A server that ends answers what it has, and takes no new connections.
+  // During shutdown, finish the requests in flight but refuse new connections.
   if (state.stage === "ending" && !ask.passage?.established)
     return ask.passage
       ? refuseExchange(context, { ...ask, passage: ask.passage })
@@ -178,7 +181,7 @@ function onAsk(state: TeachingServer, context: Context, ask: ProcessAsk): void {
   const number = state.next++
   const { capacity, queue } = state.config.behaviour
   state.unanswered.set(number, ask)
-  // What it once held it keeps until it is asked again, as most do.
+  // Memory is only updated on the next request, because most servers do not release it promptly.
   hold(context, state.config, state.unanswered.size * requestBytes)
   if (state.stage === "hung") return
   if (state.failing) answer(state, context, number, 503, "503 Service Unavailable\n")
@@ -200,7 +203,7 @@ function begin(state: TeachingServer, context: Context, number: number, atLeast 
   else worked(state, context, number)
 }
 
-/** Its own part is done: others are asked, one after another. */
+/** Runs after a request's own work is done. Calls the upstreams one at a time, then responds. */
 function worked(state: TeachingServer, context: Context, number: number): void {
   const { calls, callMillisMax, failPercent } = state.config.behaviour
   const { heard: known = [] } = state.work.get(number) ?? {}
@@ -227,7 +230,7 @@ function worked(state: TeachingServer, context: Context, number: number): void {
   )
 }
 
-/** What was asked of somebody else is under way, or has come to something. */
+/** Handles the progress or result of an upstream call. */
 function heard(
   state: TeachingServer,
   context: Context,

@@ -7,10 +7,10 @@ import { change, releaseClients, type Runs } from "./run-state.ts"
 import { nextLine } from "./sessions.ts"
 import { signalled } from "./signals.ts"
 
-/** Ctrl-C, as a terminal sends it: it is no text, but interrupts what runs there, and lets go of what was typed before. */
+/** Ctrl-C as a terminal sends it. It interrupts the foreground command and discards earlier typed input. */
 const interruptKey = "\x03"
 
-/** Somebody types for a run, maybe at a terminal. */
+/** Sends typed input to a run, handling Ctrl-C. */
 export function type(runs: Runs, context: Context, config: ProcessConfig, number: number, text: string): void {
   const last = text.lastIndexOf(interruptKey)
   if (last >= 0) interrupt(runs, context, config, innermostShell(runs, number) ?? number)
@@ -24,7 +24,10 @@ function innermostShell(runs: Runs, number: number): number | undefined {
   return inner ?? (runs.active.get(number)?.session ? number : undefined)
 }
 
-/** A shell ends what it waits for and asks for the next line; anything else ends, unless the kernel keeps it as the container's first process. */
+/**
+ * An interactive shell kills its foreground command and prompts again. Any other run is terminated, unless it is the
+ * container's PID 1.
+ */
 function interrupt(runs: Runs, context: Context, config: ProcessConfig, number: number): void {
   const run = runs.active.get(number)
   if (!run) return

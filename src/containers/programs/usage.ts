@@ -7,11 +7,11 @@ import type { ProcessConfig } from "./contract.ts"
 
 type Process = Pick<ProcessConfig, "container">
 
-/** A process has used this much CPU time. */
+/** Adds CPU time to a process's usage. */
 export const compute = (context: Context, { container }: Process, micros: number): void =>
   count(context, container, micros)
 
-/** From now on a process holds this much memory beyond its resting usage. */
+/** Sets the memory that a process holds beyond its resting usage. */
 export function hold(context: Context, { container }: Process, bytes: number): void {
   const before = cgroupOf(context.disk, container)?.heldBytes ?? countedBytes(context.disk, container)
   if (before !== bytes && !updateCgroup(context, container, { heldBytes: bytes }))

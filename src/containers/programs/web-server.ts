@@ -27,26 +27,26 @@ interface ServerState {
   readonly config: ServerConfig
   readonly runs: Runs
   readonly startedAt: Micros
-  /** Answers so far. */
+  /** The number of responses so far. */
   answers: number
-  /** Until when it works on what it was asked, where answers are work. */
+  /** When its queued CPU work finishes. */
   busyUntil: Micros
-  /** Something that it needs is gone. */
+  /** Set by a fault that simulates a lost dependency. */
   failing: boolean
   readonly handling: HandlerState
 }
 
-/** An answer is worked out. */
+/** Fires when the CPU work for a response is done. */
 interface Worked extends Body {
   readonly type: "server/worked"
   readonly ask: ProcessAsk
   readonly result: Outcome["result"]
 }
 
-/** How long other answers need a processor: they are there at once. */
+/** The CPU time charged for other responses, which are sent immediately. */
 const answerMicros = 500
 
-/** Answers on its ports until it is told to end. With no ports it only waits. */
+/** Serves its ports until it is terminated. With no ports it only waits. */
 export const webServer: Program<ServerState> = {
   name: "web-server",
   graceful: true,
@@ -166,7 +166,7 @@ function listing(config: ServerConfig, context: Context, directory: string): str
   return files.isDirectory(directory) ? `<pre>\n${links.join("")}</pre>\n` : undefined
 }
 
-/** As the servers themselves write it: who asked, when, what, and with what result. */
+/** An access log line in the real servers' format. */
 function accessLine(
   format: "combined" | "common",
   { path, agent, client }: Extract<ProcessAsk, { type: "container/get" }>,

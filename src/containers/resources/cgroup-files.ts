@@ -16,7 +16,7 @@ function cpuWeightOf(requestMilli: number): number {
   return Math.ceil(weight - 1e-9)
 }
 
-/** What a container reads about its own control group. */
+/** The files that a container can read about its own control group. */
 export function cgroupFiles({ disk, now }: Context, container: string): Readonly<Record<string, string>> {
   const group = cgroupOf(disk, container)
   if (!group) return {}

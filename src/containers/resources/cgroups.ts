@@ -5,18 +5,18 @@ import { prefixEnd } from "../../base/table.ts"
 import type { Micros } from "../../base/time.ts"
 import type { Disk } from "../../sim/types.ts"
 
-/** What the kubelet sets from a container's requests and limits. */
+/** The settings that the kubelet derives from a container's requests and limits. */
 export interface CgroupSettings {
   /** Decides the container's share when the node's CPUs are all busy. */
   readonly cpuRequestMilli: number
   readonly cpuLimitMilli?: number
   readonly memoryLimitBytes?: number
   readonly oomScoreAdjust: number
-  /** Whether its Pod has an emptyDir or ephemeral-storage limit, so that the kubelet must hear of writes. */
+  /** Whether its Pod has an emptyDir or ephemeral-storage limit, so that the kubelet must be notified of writes. */
   readonly limitsStorage: boolean
 }
 
-/** Something in a container that keeps threads busy or holds memory until it is removed. */
+/** A workload in a container that keeps threads busy or holds memory until it is removed. */
 export interface Load {
   readonly threads?: number
   /** The process IDs that it takes. */
@@ -34,7 +34,7 @@ export interface Cgroup {
   /** "POD/CONTAINER" */
   readonly name: string
   readonly settings: CgroupSettings
-  /** The memory of its program when idle, and what that holds for requests. */
+  /** Its program's idle memory, and the memory that the program holds for requests. */
   readonly restingBytes: number
   readonly heldBytes: number
   readonly loads: Readonly<Record<string, Load & { readonly since: Micros }>>
@@ -46,7 +46,7 @@ export interface NodeResources {
   readonly cpuMilli: number
   readonly memoryBytes: number
   readonly diskBytes: number
-  /** The kubelet asks to be told when less memory, or fewer process IDs, than this are available. */
+  /** The kubelet is notified when available memory or process IDs fall below these thresholds. */
   readonly notifyBelowBytes: number
   readonly notifyBelowPids: number
   /** Disk space that faults have taken, by fault. A reboot frees it. */

@@ -1,4 +1,4 @@
-// What a container has used. The counters change only when usage does; what cAdvisor would have sampled follows from them.
+// A container's usage counters. They change only when usage does, and cAdvisor's samples are derived from them.
 import { seconds, type Micros } from "../../base/time.ts"
 import type { Context } from "../../sim/types.ts"
 import { usageKey } from "../files/disk-layout.ts"
@@ -17,7 +17,7 @@ export interface Sample {
 }
 
 export interface Counters {
-  /** When the other values were true. */
+  /** The time at which the other values were recorded. */
   readonly at: Micros
   readonly micros: number
   readonly bytes: number

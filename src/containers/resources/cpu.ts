@@ -18,7 +18,7 @@ export interface Demand {
   readonly milli: number
 }
 
-/** Weighted max-min fairness: what one does not need is shared among the others. */
+/** Weighted max-min fairness: a share that one container does not need is divided among the others. */
 function shareCpu(demands: readonly Demand[], capacityMilli: number): readonly number[] {
   const granted = demands.map(() => 0)
   const modestFirst = [...demands.entries()].toSorted(([, a], [, b]) => a.milli / a.weight - b.milli / b.weight)
@@ -34,7 +34,7 @@ function shareCpu(demands: readonly Demand[], capacityMilli: number): readonly n
 
 /** The node's runnable threads. */
 interface RunQueue {
-  /** Threads that compute without end, by container. */
+  /** Threads that are permanently busy, by container. */
   readonly busy: Readonly<Record<string, number>>
   /** Threads that have a piece of work to finish. */
   readonly working: readonly { readonly container: string; readonly thread: number; readonly until: Micros }[]
@@ -83,7 +83,7 @@ function demandOf(group: Cgroup | undefined, threads: number): Demand {
   return { weight: Math.max(minimumWeight, cpuRequestMilli), milli: Math.min(threads * milliPerThread, cpuLimitMilli) }
 }
 
-/** Sets how many threads of a container compute without end, and shares the CPUs among all such containers again. */
+/** Sets a container's number of permanently busy threads, and redistributes the CPUs among all such containers. */
 export function setBusyThreads(context: Context, container: string, threads: number): void {
   const { disk, now } = context
   const queue = queueOf(disk)
@@ -101,7 +101,7 @@ export function setBusyThreads(context: Context, container: string, threads: num
   disk.write(queueKey, { ...queue, busy: Object.fromEntries(entries.filter(([, own]) => own > 0)) })
 }
 
-/** Whether anything on the node computes without end, so that even a cheap request may have to wait for a CPU. */
+/** Whether the node has permanently busy threads, so that even a cheap request may have to wait for a CPU. */
 export const isNodeBusy = ({ disk }: Pick<Context, "disk">): boolean => Object.keys(queueOf(disk).busy).length > 0
 
 /**

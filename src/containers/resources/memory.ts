@@ -1,4 +1,4 @@
-// How much memory containers use, and whom the kernel's OOM killer picks.
+// Container memory usage, and the OOM killer's choice of victim.
 import { seconds, type Micros } from "../../base/time.ts"
 import { sumOf, type Cgroup, type NodeResources } from "./cgroups.ts"
 import { systemUsage } from "./resting.ts"

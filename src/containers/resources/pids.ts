@@ -22,6 +22,6 @@ export function canFork(disk: Disk, processes: number): boolean {
   return !node || processes <= availablePids(node, cgroupsOf(disk))
 }
 
-/** Whether the kubelet wants to hear of it. By default it has no threshold for PIDs. */
+/** Whether the kubelet must be notified. By default it has no threshold for PIDs. */
 export const isShortOfPids = (node: NodeResources, groups: readonly Cgroup[]): boolean =>
   node.notifyBelowPids > 0 && availablePids(node, groups) < node.notifyBelowPids

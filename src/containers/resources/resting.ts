@@ -1,4 +1,4 @@
-// Typical usage of programs that have nothing to do.
+// The typical usage of idle programs.
 
 export const mebibyte = 1_048_576
 

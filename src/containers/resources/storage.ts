@@ -1,4 +1,4 @@
-// Disk usage, added up from the files when somebody asks.
+// Disk usage, computed from the files on demand.
 import { runtimeNames } from "../../config/runtimes.ts"
 import { prefixEnd } from "../../base/table.ts"
 import { sizeOfText } from "../../shell/large-files.ts"

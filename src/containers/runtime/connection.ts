@@ -1,4 +1,4 @@
-// What a CRI client (the kubelet, crictl, kubeadm) finds when it connects to an endpoint.
+// The result when a CRI client (the kubelet, crictl, kubeadm) connects to an endpoint.
 import { dockerSocket, runtimeAt, runtimes, socketAt } from "../../config/runtimes.ts"
 import type { Context, ProcessFacts } from "../../sim/types.ts"
 

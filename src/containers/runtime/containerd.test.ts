@@ -7,7 +7,7 @@ const path = "/api/v1/namespaces/default/pods"
 const pod = (name: string): string =>
   `POST ${path} ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name }, spec: { nodeName: "node-1", containers: [{ name: "web", image: "nginx:1.27" }] } })}`
 
-/** A ready node with one Pod, as it tells of its Pods. */
+/** A ready node with one Pod. */
 function node(): PodStory {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"], delays: { pull: "500ms" } })
   script.play("run 12s")
@@ -16,7 +16,7 @@ function node(): PodStory {
   return story
 }
 
-/** Whether the node says that it is ready, and why not. */
+/** The status and message of the node's Ready condition. */
 function readiness({ script }: PodStory): string {
   const ready = conditionsOf(script.object("nodes/node-1")).find(({ type }) => type === "Ready")
   return `${ready?.status}: ${ready?.message}`
@@ -28,7 +28,7 @@ const servers = ({ script }: PodStory): number =>
     .filter((actor) => actor?.program === "web-server" && actor.condition !== "ended").length
 
 describe("a node without its container runtime", () => {
-  it("starts nothing and ends nothing, is not ready after 30 s, and does it all when the runtime is back; what ran runs on", () => {
+  it("keeps containers running but starts and stops none, is NotReady after 30 s, and catches up when the runtime returns", () => {
     const story = node()
     expect(story.play(`stop containerd on node-1\nrun 5s\n${pod("late")}\nDELETE ${path}/web\nrun 40s`))
       .toMatchInlineSnapshot(`
@@ -58,13 +58,13 @@ describe("a node without its container runtime", () => {
     expect([servers(story), readiness(story)]).toEqual([1, "True: kubelet is posting ready status"])
   })
 
-  it("does not notice that it is started again", () => {
+  it("is unaffected by a quick restart of the runtime", () => {
     const story = node()
     expect(story.play("kill containerd on node-1\nrun 60s")).toBe("")
     expect(readiness(story)).toBe("True: kubelet is posting ready status")
   })
 
-  it("learns afterwards what has ended meanwhile", () => {
+  it("detects afterwards that a container exited in the meantime", () => {
     const story = node()
     expect(story.play("stop containerd on node-1\nrun 1s\nkill web/web on node-1\nrun 20s")).toBe("")
     expect(story.play("start containerd on node-1\nrun 5s")).toMatchInlineSnapshot(`
@@ -76,7 +76,7 @@ describe("a node without its container runtime", () => {
     `)
   })
 
-  it("waits for one that hangs, for two minutes", () => {
+  it("waits two minutes for a runtime that hangs", () => {
     const story = node()
     expect(story.play(`hang containerd on node-1\nrun 1s\n${pod("late")}\nrun 130s`)).toMatchInlineSnapshot(`
       "  33.05  late is created
@@ -93,7 +93,7 @@ describe("a node without its container runtime", () => {
     `)
   })
 
-  it("has no kubelet either that could start", () => {
+  it("cannot start its kubelet either", () => {
     const story = node()
     story.play("stop containerd on node-1\nrun 1s\nkill kubelet on node-1\nrun 35s")
     expect(story.script.runs("node-1", "kubelet")).toBe(false)

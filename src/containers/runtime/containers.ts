@@ -21,8 +21,8 @@ import { cgroupOf } from "../resources/cgroups.ts"
 import { restingUsage, shellBytes } from "../resources/resting.ts"
 
 /**
- * What a runtime finds on its node when it starts. Processes go on while it is away: their shims look after them, and keep how they end. A
- * machine that has been down has none left, and no sandbox either.
+ * Restores a runtime's state when it starts. Containers keep running while it is down, because their shims supervise
+ * them and store their exit codes. After a reboot, no processes or sandboxes are left.
  */
 export function recover(state: RuntimeState, context: Context): void {
   const { disk, boots } = context
@@ -42,7 +42,7 @@ export function recover(state: RuntimeState, context: Context): void {
   }
 }
 
-/** Makes a container, which does not run yet. */
+/** Creates a container without starting it. */
 export function createContainer(
   state: RuntimeState,
   context: Context,
@@ -63,7 +63,7 @@ export function createContainer(
     createdAt: context.now,
   }
   const { containers } = podIn(context.disk, uid, state.name)
-  // Of those that have ended the last one is kept, to be shown as the last state, and its log.
+  // Keep the last exited instance and its log, for the container's lastState.
   const others = containers.filter(({ name }) => name !== asked.name)
   const [last, ...older] = containers.filter(({ name }) => name === asked.name)
   for (const each of older) wipe(context, each.id)
@@ -71,7 +71,7 @@ export function createContainer(
   return record
 }
 
-/** Starts a container's process; gives why that can't be, where it can't. */
+/** Starts a container's process. Returns an error message on failure. */
 export function startContainer(
   state: RuntimeState,
   context: Context,
@@ -165,7 +165,7 @@ export function updateResources(
   store(state, context, uid, { containers })
 }
 
-/** Tells the processes of some containers to end, or ends them. */
+/** Sends SIGTERM to the containers' processes or, with `force`, kills them. */
 export function stopContainers(
   context: Context,
   { uid, ids, force }: Extract<RuntimeAsk, { type: "cri/StopContainer" }>,
@@ -179,7 +179,7 @@ export function stopContainers(
   }
 }
 
-/** Takes instances of containers away. */
+/** Removes container instances. */
 export function removeContainers(state: RuntimeState, context: Context, uid: string, ids: readonly string[]): void {
   for (const id of ids) wipe(context, id)
   store(state, context, uid, {
@@ -187,7 +187,7 @@ export function removeContainers(state: RuntimeState, context: Context, uid: str
   })
 }
 
-/** Takes a Pod and all that it left away, and ends what still runs of it. */
+/** Removes a Pod and its data, and kills its remaining processes. */
 export function removePod(state: RuntimeState, context: Context, uid: string): void {
   stopSandboxes(state, context, uid)
   for (const { id, process } of podIn(context.disk, uid, state.name).containers) {
@@ -204,7 +204,7 @@ function forgetProcess(state: RuntimeState, context: Context, process: ActorId):
   context.kill(process, 137)
 }
 
-/** Takes away what a container has left on the disk. */
+/** Removes a container's data from the disk. */
 function wipe(context: Context, id: string): void {
   const { disk } = context
   removeCgroup(context, id)
@@ -215,7 +215,7 @@ function wipe(context: Context, id: string): void {
   removeBelow(disk, layerOf(id))
 }
 
-/** A process has ended: the container that it was has, too. */
+/** Marks a container as exited when its process exits. */
 export function ended(state: RuntimeState, context: Context, actor: ActorId, exitCode: number): void {
   const running = state.running.get(actor)
   if (!running) return

@@ -17,7 +17,7 @@ export const criSockets: Readonly<Record<RuntimeName, string>> = {
   docker: `unix${runtimes.docker.socket}`,
 }
 
-/** What a container is made with. */
+/** The parameters for creating a container. */
 export interface NewContainer {
   readonly name: string
   readonly asked: string
@@ -26,13 +26,13 @@ export interface NewContainer {
   readonly lastWords: LastWords
 }
 
-/** What a container's process is started with, besides its image and its Pod's address. */
+/** The parameters for starting a container's process, besides its image and its Pod's address. */
 export interface NewProcess {
-  /** What the host calls the process, unless the image has a name for it. */
+  /** The process name on the host, unless the image provides one. */
   readonly name: string
   readonly command: readonly string[] | undefined
   readonly args: readonly string[] | undefined
-  /** Where it begins; "" for the image's working directory. */
+  /** The working directory, or "" for the image's default. */
   readonly directory: string
   readonly env: Readonly<Record<string, string>>
   readonly ports: readonly number[]
@@ -49,12 +49,13 @@ export interface AppliedResources {
   readonly cgroup: CgroupSettings
 }
 
-/** The host's own address, or the range from which the next free one is taken. */
+/** The host's own address, or the CIDR from which to allocate the next free one. */
 export type SandboxAddress = { readonly host: string } | { readonly range: string | undefined }
 
 /**
- * What is asked of a container runtime, by the names of the Container Runtime Interface. What only reads needs no asking: see records.ts. Several
- * containers can be stopped at once, and the kubelet counts their grace: `force` ends them without one.
+ * Requests to a container runtime, named after the Container Runtime Interface. Read-only calls need no request; see
+ * records.ts. One request can stop several containers. The kubelet times their grace period, and `force` kills them
+ * immediately.
  */
 export type RuntimeAsk =
   | { readonly type: "cri/Version" }
@@ -83,7 +84,7 @@ export type RuntimeAsk =
       readonly updates: readonly { readonly id: string; readonly resources: AppliedResources }[]
     }
   | { readonly type: "cri/PullImage"; readonly image: string }
-  /** The process answers itself. */
+  /** The container's process responds directly. */
   | {
       readonly type: "cri/Exec"
       readonly uid: string
@@ -91,20 +92,20 @@ export type RuntimeAsk =
       readonly words: ExecAsk | AttachAsk | InputAsk
     }
 
-/** The call as a message. Where its tag is empty nobody waits for an answer. */
+/** A request as a message. An empty tag means that no response is expected. */
 export type RuntimeCall = LocalAsk & RuntimeAsk
 
-/** Who has asked, and by what they know the answer again. */
+/** The caller, and the tag that identifies its request. */
 export type Caller = Pick<LocalAsk, "from" | "tag">
 
-/** What came of a call; or why nothing did, as gRPC tells it. */
+/** The result of a call, or its gRPC error. */
 export interface RuntimeAnswer extends Body {
   readonly type: "cri/answer"
   readonly tag: string
   readonly result: Result<unknown>
 }
 
-/** An image that was fetched. */
+/** The result of an image pull. */
 export interface PulledImage {
   readonly sizeBytes: number
   readonly micros: Micros
@@ -116,7 +117,7 @@ export function answer(context: Context, { from, tag }: Caller, result: Result<u
   if (tag) context.send(from, 0, (context.now + 1) as Micros, answered)
 }
 
-/** A container has ended, as the runtime has found: told to whoever watches the host's processes. */
+/** Sent to the watcher of the host's processes when the runtime detects that a container has exited. */
 export interface ContainerEnded extends LocalNews {
   readonly type: "cri/ended"
   readonly uid: string

@@ -47,7 +47,10 @@ function stopEverything(state: RuntimeState, context: Context): void {
   for (const [uid] of podsIn(context.disk, "docker")) stopSandboxes(state, context, uid)
 }
 
-/** Passes CRI calls on to dockerd, and its answers back. The tag of a call in flight holds the caller and the caller's tag. */
+/**
+ * Forwards CRI calls to dockerd, and its responses back. The tag of a call in flight holds the caller and the caller's
+ * tag.
+ */
 export const criDockerd: Program = {
   name: "cri-docker",
   start(context) {

@@ -1,4 +1,4 @@
-// The same failures, in each runtime's own words.
+// Each runtime's own error messages for the same failures.
 import type { RuntimeName } from "../../config/runtimes.ts"
 import type { Missing } from "../images/index.ts"
 import { parseReference } from "../images/reference.ts"

@@ -3,7 +3,7 @@ import { parseReference } from "../images/reference.ts"
 import { imageKey, type StoredImage } from "./records.ts"
 import { digestOf } from "./state.ts"
 
-/** What a node's disk holds of images that somebody has pulled before it first starts, so that it needs no registry for them. */
+/** The disk entries for images that are pre-pulled on a node, so that it needs no registry for them. */
 export function prePulled(references: readonly string[]): Readonly<Record<string, StoredImage>> {
   const stored = references.flatMap((text) => {
     const reference = parseReference(text)

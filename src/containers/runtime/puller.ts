@@ -21,7 +21,7 @@ const patience = seconds(300)
 
 const isPullTag = (tag: unknown): tag is PullTag => typeof tag === "object" && tag !== null && "pull" in tag
 
-/** Has an image fetched, after those that were asked for before: kubelets ask for one after another, unless they are told not to. */
+/** Queues an image pull. Pulls are serialized, which is the kubelet's default. */
 export function pull(state: RuntimeState, context: Context, { from, tag }: Caller, reference: string): void {
   const { puller } = state
   puller.queue.set(puller.next++, Object.freeze({ from, tag, reference, askedAt: context.now, cause: context.cause }))
@@ -47,7 +47,7 @@ function send({ net, puller }: RuntimeState, context: Context, ask: RegistryAsk)
   call(context, net, puller.connection, Object.freeze(ask), tag, patience)
 }
 
-/** Something came for the pull under way. */
+/** Handles a network delivery for the current pull. */
 export function hearPull(state: RuntimeState, context: Context, delivery: Delivery): void {
   const { puller, config } = state
   if (!("tag" in delivery) || !isPullTag(delivery.tag) || delivery.tag.pull !== puller.current) return
@@ -58,7 +58,7 @@ export function hearPull(state: RuntimeState, context: Context, delivery: Delive
   const said = delivery.payload as RegistryAnswer
   if (said.type === "manifest") {
     puller.manifest = said
-    // Somebody has fetched it while this pull waited.
+    // The image was pulled while this request was queued.
     if (imageIn(context.disk, reference, state.name)) return finish(state, context, pulled(state, context))
     if (config.pullMicros === undefined) return send(state, context, { type: "layers", bytes: said.sizeBytes })
   }
@@ -89,7 +89,7 @@ function settle(state: RuntimeState, context: Context, outcome: Result<PulledIma
   context.timer("pull", due as Micros, timer)
 }
 
-/** The time that a pull is made to take is over. */
+/** Finishes a pull once its configured duration has passed. */
 export function pullTurn(state: RuntimeState, context: Context): void {
   const { outcome } = state.puller
   if (outcome) finish(state, context, outcome.ok ? pulled(state, context) : outcome)

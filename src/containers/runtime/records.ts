@@ -6,10 +6,14 @@ import type { ActorId, Disk } from "../../sim/types.ts"
 import type { ResourceList } from "../../api/rules/resources.ts"
 import type { User } from "../../shell/permissions.ts"
 
-// What a node's container runtime keeps on its disk. Whoever asks only how things are (the CRI's List… and …Status calls) reads it here: a question
-// and its answer would be two events that change nothing. While the runtime is away nothing here changes, whatever becomes of the containers.
+// The records that a node's container runtime keeps on its disk. The CRI's List… and …Status calls read them directly,
+// because a request and its response would be two events that change nothing. While the runtime is down they are not
+// updated, whatever happens to the containers.
 
-/** How a container tells why it ended: a file that it writes, or the end of its log where it failed without one. */
+/**
+ * The source of a container's termination message: a file that it writes or, with `fromLog`, the end of its log if it
+ * fails without one.
+ */
 export interface LastWords {
   readonly path: string
   readonly fromLog: boolean
@@ -20,7 +24,7 @@ export interface Requirements {
   readonly limits?: ResourceList
 }
 
-/** What the runtime knows of one container, running or not. Frozen. */
+/** The runtime's record of one container, running or not. Frozen. */
 export interface RuntimeContainer {
   readonly id: string
   readonly name: string
@@ -28,16 +32,16 @@ export interface RuntimeContainer {
   /** Its process, while it runs. */
   readonly process?: ActorId
   readonly exitCode: number
-  /** Why it ended, in the runtime's word: Completed, Error, OOMKilled, StartError. */
+  /** The runtime's reason for the exit: Completed, Error, OOMKilled or StartError. */
   readonly reason: string
   readonly message: string
-  /** The image as the Pod asked for it: where that changes, the container is replaced. */
+  /** The image as written in the Pod spec. If that changes, the container is replaced. */
   readonly asked: string
-  /** The image's full name, and its identity. */
+  /** The image's full name, and its reference by digest. */
   readonly image: string
   readonly imageRef: string
   readonly restartCount: number
-  /** How it tells why it ended. */
+  /** The source of its termination message. */
   readonly lastWords?: LastWords
   /** The requests and limits that are in force. */
   readonly resources?: Requirements
@@ -48,10 +52,10 @@ export interface RuntimeContainer {
   readonly finishedAt?: Micros
 }
 
-/** The frame in which the containers of a Pod share an address. Frozen. */
+/** A Pod sandbox, in which the Pod's containers share an address. Frozen. */
 export interface Sandbox {
   readonly id: string
-  /** Those of its Pod. */
+  /** The Pod's name and namespace. */
   readonly name: string
   readonly namespace: string
   readonly attempt: number
@@ -60,7 +64,7 @@ export interface Sandbox {
   readonly createdAt: Micros
 }
 
-/** What the runtime knows of a Pod; of sandboxes and of each container's instances the newest first. */
+/** The runtime's record of a Pod. Sandboxes and each container's instances are listed newest first. */
 export interface RuntimePod {
   readonly sandboxes: readonly Sandbox[]
   readonly containers: readonly RuntimeContainer[]
@@ -100,14 +104,14 @@ const podKeys = { containerd: podKeysIn("containerd"), "cri-o": podKeysIn("cri-o
 export const podKey = (uid: string, runtime: RuntimeName): string => podKeys[runtime](uid)
 export const imageKey = (full: string, runtime: RuntimeName): string => `${storeRoots[runtime]}images/${full}`
 
-/** What the runtime has of a Pod. */
+/** The runtime's record of a Pod. */
 export const podIn = (disk: Pick<Disk, "read">, uid: string, runtime = kubeletRuntime(disk)): RuntimePod =>
   (disk.read(podKey(uid, runtime)) as RuntimePod | undefined) ?? noRuntimePod
 
 const entriesBelow = <Value>(disk: Disk, prefix: string): readonly (readonly [string, Value])[] =>
   Array.from(disk.entries(prefix, `${prefix}~`), ([key, value]) => [key.slice(prefix.length), value as Value])
 
-/** All Pods of which the runtime has anything, by uid. */
+/** All Pods that the runtime has a record of, by UID. */
 export const podsIn = (
   disk: Disk,
   runtime = kubeletRuntime(disk),
@@ -116,7 +120,7 @@ export const podsIn = (
 export const imageIn = (disk: Disk, full: string, runtime = kubeletRuntime(disk)): StoredImage | undefined =>
   disk.read(imageKey(full, runtime)) as StoredImage | undefined
 
-/** The process of a container that runs. */
+/** The process of a running container. */
 export const processIn = (disk: Disk, uid: string, id: string): ActorId | undefined =>
   podIn(disk, uid, runtimeOfContainer(id)).containers.find((each) => each.id === id)?.process
 

@@ -5,12 +5,15 @@ import type { RuntimeAsk, SandboxAddress } from "./cri.ts"
 import { podIn, type Sandbox } from "./records.ts"
 import { hexadecimal, store, type RuntimeState } from "./state.ts"
 
-/** The number of the address that was given last: addresses go round. */
+/** The index of the last allocated address. Allocation is round-robin. */
 const addressKey = "runtime/address"
 
 const interfaceName = (sandbox: string): string => `veth${sandbox.slice(0, 8)}`
 
-/** Gives the Pod a sandbox, with the next free address of the node's range; undefined where it has no range, or none is free. */
+/**
+ * Creates a sandbox with the next free address in the node's Pod CIDR. Returns undefined if there is no CIDR or no free
+ * address.
+ */
 export function makeSandbox(
   state: RuntimeState,
   context: Context,
@@ -32,7 +35,7 @@ export function makeSandbox(
   return sandbox
 }
 
-/** The sandbox ends; its address is free again, though it is still told. */
+/** Stops a Pod's sandboxes. Their addresses are freed, but are still reported in their records. */
 export function stopSandboxes(state: RuntimeState, context: Context, uid: string): void {
   const { sandboxes } = podIn(context.disk, uid, state.name)
   if (!sandboxes.some(({ ready }) => ready)) return
@@ -49,7 +52,7 @@ function addressFor(context: Context, address: SandboxAddress): string | undefin
   if (!cidr) return undefined
   const { interfaces } = networkOf(context)
   const last = (context.disk.read(addressKey) as number | undefined) ?? 1
-  // Neither the network's own address, nor the bridge's, nor the broadcast.
+  // Skip the network, bridge and broadcast addresses.
   const count = Number(sizeOf(cidr)) - 3
   for (let tried = 0; tried < count; tried++) {
     const number = 2 + ((last - 1 + tried) % count)

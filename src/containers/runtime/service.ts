@@ -1,4 +1,5 @@
-// What all container runtimes do: they keep sandboxes, containers and images. What they have started goes on without them.
+// The code shared by all container runtimes, which manage sandboxes, containers and images. Containers keep running
+// while their runtime is down.
 import type { Json } from "../../base/json.ts"
 import type { RuntimeName } from "../../config/runtimes.ts"
 import { refusal, success } from "../../base/result.ts"
@@ -24,13 +25,13 @@ import { newRuntime, synced, type RuntimeConfig, type RuntimeState } from "./sta
 
 export function startRuntime(name: RuntimeName, socket: string, context: Context, config: Json): RuntimeState {
   const state = newRuntime(name, config as unknown as RuntimeConfig)
-  // Where another process has the socket, this one ends.
+  // Exit if another process has the socket.
   if (context.bind(socket)) recover(state, context)
   else context.exit(1)
   return state
 }
 
-/** A runtime is woken only by calls, by the ends of its containers' processes and by the registry. */
+/** A runtime is woken only by calls, by its containers' exits and by the registry. */
 export function handleRuntimeEvent(state: RuntimeState, body: Body, context: Context): void {
   if (isRuntimeCall(body)) return serve(state, context, body)
   switch (body.type) {

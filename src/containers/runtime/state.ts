@@ -11,21 +11,21 @@ import type { Caller, PulledImage } from "./cri.ts"
 import { imageKey, podIn, podKey, type RuntimePod, type StoredImage } from "./records.ts"
 
 export interface RuntimeConfig {
-  /** Where images come from. */
+  /** The registry's address. */
   readonly registry?: string
-  /** Where it is given a pull takes exactly so long. */
+  /** If set, every pull takes exactly this long. */
   readonly pullMicros?: Micros
 }
 
-/** A container runtime's memory. What it must not forget is on its disk; see records.ts. */
+/** A container runtime's in-memory state. Its durable state is on the disk; see records.ts. */
 export interface RuntimeState {
   readonly name: RuntimeName
   readonly config: RuntimeConfig
   readonly net: Sockets
   readonly puller: Puller
-  /** Containers that run, by their process. */
+  /** Running containers, by process. */
   readonly running: Table<number, Running>
-  /** Whether a sync of the disk is under way, and whether something was written meanwhile. */
+  /** Whether a disk sync is running, and whether something was written during it. */
   syncing: boolean
   unsynced: boolean
 }
@@ -35,24 +35,24 @@ export interface Running {
   readonly id: string
 }
 
-/** Images are fetched one after another. */
+/** Pulls images one at a time. */
 interface Puller {
   next: number
   readonly queue: Table<number, Pull>
-  /** The pull under way, 0 where there is none, since when, and over which connection. */
+  /** The current pull (0 if none), its start time and its connection. */
   current: number
   since: Micros
   connection: string
   manifest: Manifest
-  /** What came of it, while a fixed duration is not over yet. */
+  /** The pull's result, held until its configured duration has passed. */
   outcome: Result<PulledImage> | undefined
 }
 
-/** One pull that somebody waits for. Frozen. */
+/** A queued pull request. Frozen. */
 interface Pull extends Caller {
   readonly reference: string
   readonly askedAt: Micros
-  /** What wanted it: it may have to wait for the pulls of others. */
+  /** The event that requested it, kept because it may wait for other pulls. */
   readonly cause: EventId
 }
 
@@ -74,7 +74,7 @@ export const newRuntime = (name: RuntimeName, config: RuntimeConfig): RuntimeSta
   unsynced: false,
 })
 
-/** Changes what is kept of a Pod. */
+/** Updates a Pod's record. */
 export function store(state: RuntimeState, context: Context, uid: string, fields: Partial<RuntimePod>): void {
   context.disk.write(podKey(uid, state.name), { ...podIn(context.disk, uid, state.name), ...fields })
   sync(state, context)
@@ -90,7 +90,7 @@ export function storeImage(state: RuntimeState, context: Context, full: string, 
 
 export const digestOf = (full: string): string => `sha256:${fingerprint(full, 4)}`
 
-/** Has the disk keep what was written; writes of a while go together. */
+/** Syncs the disk. Writes made during a sync are batched into the next one. */
 export function sync(state: RuntimeState, context: Context): void {
   state.unsynced = state.syncing
   if (state.syncing) return

@@ -14,7 +14,7 @@ export const lastWordsOf = ({ terminationMessagePath, terminationMessagePolicy }
     fromLog: terminationMessagePolicy === "FallbackToLogsOnError",
   })
 
-/** What a container that has ended says of it. Upstream: getTerminationMessage of kuberuntime. */
+/** The termination message of an exited container. Upstream: getTerminationMessage in kuberuntime. */
 export function terminationMessage(
   disk: Disk,
   container: string,

@@ -3,7 +3,7 @@ import { fileBytesOf } from "../../base/binary-text.ts"
 import { valuesOf } from "./contract.ts"
 import { filter, type FilterCommand } from "./filter.ts"
 
-/** What it reads in base64, or with -d the text that base64 stands for: the values of a Secret, say. */
+/** Encodes its input as base64 or, with -d, decodes it, for example to read a Secret's values. */
 export const base64: FilterCommand = (args) => {
   const { flags, values, rest } = valuesOf(args, "w")
   const end = /[dD]/.test(flags)
@@ -12,7 +12,7 @@ export const base64: FilterCommand = (args) => {
   return { filter: filter<string>("", (text, line) => ({ state: text + line, output: "" }), end), files: rest }
 }
 
-/** What could be read is said before what is wrong. */
+/** Prints the valid prefix before reporting invalid input. */
 function decoded(text: string): { readonly output: string; readonly code: number; readonly errors?: string } {
   const digits = text.replaceAll("\n", "")
   const good = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?/.exec(digits)?.[0] ?? ""
@@ -20,6 +20,6 @@ function decoded(text: string): { readonly output: string; readonly code: number
   return good === digits ? { output, code: 0 } : { output, code: 1, errors: "base64: invalid input\n" }
 }
 
-/** Lines of so many characters; 0: all in one, without an end. */
+/** Wraps at `width` characters. With 0, prints one line without a newline. */
 const wrapped = (digits: string, width: number): string =>
   width > 0 ? digits.replaceAll(new RegExp(`.{1,${width}}`, "g"), "$&\n") : digits

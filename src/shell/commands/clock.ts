@@ -43,7 +43,7 @@ const dateFormats: Readonly<Record<string, string>> = {
   "--utc": "",
 }
 
-/** The clock, in UTC as containers have it. It tells of no other time, and is not set. */
+/** `date`, in UTC as in containers. It cannot show other times or set the clock. */
 export const date: Command = (args, { now, time }) => {
   const odd = args.find((arg) => !arg.startsWith("+") && !Object.hasOwn(dateFormats, arg))
   if (odd !== undefined) return failed("date", `${odd} is not simulated: use date or date +FORMAT`)
@@ -54,7 +54,10 @@ export const date: Command = (args, { now, time }) => {
   return done(0, `${dateText(format, now, time)}\n`)
 }
 
-/** A moment in the words of `date`'s format: microseconds since 1970, and the same as "2026-01-01T12:00:00Z". */
+/**
+ * Formats a time with a `date` format string. `now` is in microseconds since 1970, and `time` is the same instant as
+ * "2026-01-01T12:00:00Z".
+ */
 export function dateText(format: string, now: number, time: string): string {
   const [year = "", month = "", day = "", hour = "", minute = "", second = ""] = time.split(/[-T:Z]/)
   const weekday = days[(4 + Math.floor(now / 86_400_000_000)) % 7] ?? ""

@@ -2,13 +2,13 @@ import type { Micros } from "../../base/time.ts"
 import { whyUnreadable } from "../permissions.ts"
 import type { Dialect, ShellFiles, ShellOption } from "../state.ts"
 
-/** Files that can be made and taken away. What can't be done is said why, in the system's words. */
+/** A file system that can also create directories and remove paths. Failures return the system's error message. */
 export interface FileSystem extends ShellFiles {
   makeDirectory(path: string): string | undefined
   remove(path: string): string | undefined
 }
 
-/** What a command has to do with. Its files are seen from its directory. */
+/** A command's environment. Relative paths resolve against its working directory. */
 export interface Surroundings {
   readonly files: FileSystem
   readonly directory: string
@@ -18,12 +18,12 @@ export interface Surroundings {
   /** The clock: microseconds since 1970, and the same as "2026-01-01T12:00:00Z". */
   readonly now: number
   readonly time: string
-  /** Whether its words are those of a small image's busybox, or of the tools of a usual Linux. */
+  /** Whether messages follow BusyBox or the GNU tools of a regular Linux system. */
   readonly dialect: Dialect
 }
 
 /**
- * What a command does: it ends with a code; or takes time first; or says something and goes on later, as another command; or runs a
+ * A command's result. It exits with a code, sleeps first, prints and later continues as another command, or runs a
  * script.
  */
 export type Done =
@@ -34,7 +34,7 @@ export type Done =
       readonly type: "script"
       readonly text: string
       readonly parameters: readonly string[]
-      /** Where they differ from the calling command's environment, or from those of a new shell. */
+      /** Overrides for the calling command's environment, and for the options and dialect of a new shell. */
       readonly variables?: Readonly<Record<string, string>>
       readonly options?: readonly ShellOption[]
       readonly dialect?: Dialect
@@ -55,13 +55,16 @@ export const done = (code: number, output = "", errors = ""): Ended => ({ type: 
 
 export const failed = (command: string, words: string, code = 1): Ended => done(code, "", `${command}: ${words}\n`)
 
-/** The options (letters after a dash) and the other arguments; `--` ends the options. */
+/** Splits arguments into option letters and operands. `--` ends the options. */
 export function optionsOf(args: readonly string[]): { readonly flags: string; readonly rest: readonly string[] } {
   const { flags, rest } = valuesOf(args, "")
   return { flags, rest }
 }
 
-/** The same where some letters take a value: behind them, or as the next word. The last one counts. */
+/**
+ * Like `optionsOf`, but the letters in `valued` take a value, either attached or as the next word. The last occurrence
+ * wins.
+ */
 export function valuesOf(
   args: readonly string[],
   valued: string,
@@ -90,7 +93,7 @@ export function valuesOf(
   return { flags, values, rest }
 }
 
-/** "can't open" of a small image's tools, or what usual ones say. */
+/** The error for an unreadable file, in BusyBox's or GNU's wording. */
 export const noFile = (command: string, file: string, { dialect, files }: Surroundings): string =>
   files.isDirectory(file)
     ? `${command}: ${dialect === "sh" ? "read error" : file}: Is a directory\n`

@@ -1,7 +1,7 @@
 import { failed, valuesOf, type Ended } from "./contract.ts"
 import { eachLine, withoutEnd, type FilterCommand } from "./filter.ts"
 
-/** Fields or characters of each line: "1", "1,3", "2-", "-3". */
+/** `cut`: selects fields or characters of each line, by lists such as "1", "1,3", "2-" and "-3". */
 export const cut: FilterCommand = (args, { dialect }) => {
   const { flags, values, rest } = valuesOf(args, "dfcb")
   const list = values["f"] ?? values["c"] ?? values["b"]
@@ -52,7 +52,7 @@ function whyInvalid(list: string, unit: string, delimiter: string | undefined): 
 
 const escapes: Readonly<Record<string, string>> = { a: "\x07", b: "\b", f: "\f", n: "\n", r: "\r", t: "\t", v: "\v" }
 
-/** The character that one character or escape sequence of a set stands for. */
+/** Decodes one character or escape sequence of a set. */
 function unescaped(token: string): string {
   const name = token.slice(1)
   if (name === "") return token
@@ -74,7 +74,7 @@ const named: Readonly<Record<string, string>> = {
   cntrl: "\0-\x1f\x7f",
 }
 
-/** The characters that a set stands for, or why it is invalid. */
+/** Expands a set to its characters, or returns an error message. */
 function charactersOf(set: string): readonly string[] | string {
   const unknown = Array.from(set.matchAll(/\[:(\w+):\]/g), ([, name = ""]) => name).find(
     (name) => !Object.hasOwn(named, name),
@@ -96,7 +96,10 @@ function charactersOf(set: string): readonly string[] | string {
   return characters
 }
 
-/** Characters become others (the last of the second set stands for all that follow), go (-d), or are squeezed (-s). */
+/**
+ * `tr`: translates characters (repeating the last of the second set as needed), deletes them (-d) or squeezes them
+ * (-s).
+ */
 export const tr: FilterCommand = (args): ReturnType<FilterCommand> | Ended => {
   const { flags, rest } = valuesOf(args, "")
   const [first, second] = rest

@@ -15,7 +15,10 @@ const cannot = (around: Surroundings): string => worded(around, "can't", "cannot
 const usageError = (command: string, message: string): Ended =>
   failed(command, `${message}\nTry '${command} --help' for more information.`)
 
-/** Acts on every operand, also after one has failed. `act` returns what went wrong; `verbose` is the line that -v prints. */
+/**
+ * Acts on every operand, even after one has failed. `act` returns an error message, if any. `verbose` gives the line
+ * that -v prints.
+ */
 function forEach(
   command: string,
   { rest, has }: Pick<Options, "rest" | "has">,

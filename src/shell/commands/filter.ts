@@ -2,32 +2,37 @@ import { noFile, type Command, type Ended, type Surroundings } from "./contract.
 import { readOperand } from "./paths.ts"
 import { hasLargeFile, unknownContents } from "../large-files.ts"
 
-/** A command that reads line by line, and so can say something before it has read all. Its state is plain data. */
+/** A command that reads line by line, so it can print before its input ends. Its state is plain data. */
 export interface Filter<S> {
   readonly start: S
-  /** Takes a line with its end, which the last one may not have. `over`: it reads no more. */
+  /**
+   * Processes one line, including its newline, which the last line may lack. Setting `over` stops reading and gives the
+   * exit code.
+   */
   readonly line: (state: S, line: string) => { readonly state: S; readonly output: string; readonly over?: number }
   readonly end: (state: S) => { readonly output: string; readonly code: number; readonly errors?: string }
 }
 
-/** A filter and the files that it is to read; without any it reads its input. */
+/** A filter and its input files. With no files it reads standard input. */
 export interface Reading {
   readonly filter: Filter<unknown>
   readonly files: readonly string[]
-  /** What is said of each of several files: with its name, say. They are read one by one then. */
+  /**
+   * Formats the output for each of several files, for example to add its name. The files are then filtered separately.
+   */
   readonly each?: (output: string, file: string, place: number) => string
-  /** Also of a single one. */
+  /** Applies `each` even to a single file. */
   readonly always?: boolean
-  /** What is said behind several. */
+  /** The summary printed after several files. */
   readonly total?: (outputs: readonly string[]) => string
-  /** The code where a file can't be read. */
+  /** The exit code if a file cannot be read. */
   readonly unread?: number
 }
 
-/** Reads the arguments of a filter: what it does, or what is wrong with them. */
+/** Parses a filter's arguments. Returns the filter, or a usage error. */
 export type FilterCommand = (args: readonly string[], around: Pick<Surroundings, "dialect">) => Reading | Ended
 
-/** The state of a filter that has met a large file. It prints nothing more, and fails at the end. */
+/** The state of a filter that has encountered a large file. It prints nothing more, and fails at the end. */
 const refused = "\0large file"
 
 export const filter = <S>(
@@ -41,7 +46,7 @@ export const filter = <S>(
   end: (state) => (state === refused ? { output: "", code: 1, errors: `${unknownContents}\n` } : end(state as S)),
 })
 
-/** A filter that also takes the notes that stand for large files. */
+/** A filter that also accepts the placeholders for large files. */
 export const uncheckedFilter = <S>(
   start: S,
   line: Filter<S>["line"],
@@ -50,11 +55,11 @@ export const uncheckedFilter = <S>(
 
 export const passThrough = uncheckedFilter(null, (state, output) => ({ state, output }))
 
-/** A filter that makes one text of each line, or none. */
+/** A filter that maps each line to its output, which may be empty. */
 export const eachLine = (of: (line: string) => string): Filter<unknown> =>
   filter(null, (state, line) => ({ state, output: of(line) }))
 
-/** A filter that has to have all lines before it says anything. */
+/** A filter that needs all its input before it prints anything. */
 export const allLines = (of: (lines: readonly string[]) => string): Filter<unknown> =>
   filter(
     "",
@@ -62,17 +67,17 @@ export const allLines = (of: (lines: readonly string[]) => string): Filter<unkno
     (text) => ({ output: of(linesOf(text)), code: 0 }),
   )
 
-/** Lines with their ends. */
+/** Splits text into lines, keeping their newlines. */
 export const linesOf = (text: string): readonly string[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? []
 
 export const withoutEnd = (line: string): string => (line.endsWith("\n") ? line.slice(0, -1) : line)
 
 export const joined = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join("")
 
-/** The most characters that a filter makes of what it gets at once; then it ends, as one that can't write any more. */
+/** The maximum output of a filter for one chunk of input, in characters. Beyond that it exits, as on a write error. */
 const saidMax = 10_000_000
 
-/** A filter gets so much more of what it reads: what it says, and its state, or its code where it reads no more. */
+/** Feeds more input to a filter. Returns its output and new state, and its exit code if it has stopped reading. */
 export function feed(
   { line }: Filter<unknown>,
   before: unknown,
@@ -92,7 +97,7 @@ export function feed(
   return { state, output: said.join(""), over: undefined }
 }
 
-/** What a filter says of a whole text. */
+/** Runs a filter on a complete input. */
 function filtered(own: Filter<unknown>, text: string): ReturnType<Filter<unknown>["end"]> {
   const { state, output, over } = feed(own, own.start, text)
   if (over !== undefined) return { output, code: over }
@@ -100,7 +105,7 @@ function filtered(own: Filter<unknown>, text: string): ReturnType<Filter<unknown
   return { ...end, output: output + end.output }
 }
 
-/** The command of a filter where all that it reads is there. */
+/** Turns a filter into a command that reads all its input at once. */
 export const atOnce =
   (name: string, read: FilterCommand): Command =>
   (args, around) => {

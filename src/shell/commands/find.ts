@@ -7,7 +7,7 @@ type Test = (path: string) => boolean
 
 class FindError extends Error {}
 
-/** What the actions of an expression have asked for, in order. */
+/** The effects of an expression's actions, in order. */
 type Action = { readonly print: string } | { readonly run: readonly string[] }
 
 /** `find`, by name, path, type and depth, with -print, -delete and -exec. */

@@ -8,7 +8,7 @@ import { compiled, expressionOf, refersBack } from "./patterns.ts"
 interface State {
   readonly number: number
   readonly found: number
-  /** Lines before that may have to be said with the next one that is found; those behind the last one that have to be. */
+  /** The lines held as leading context for the next match, and the number of trailing context lines still to print. */
   readonly before: readonly string[]
   readonly after: number
   readonly lastSaid: number
@@ -67,7 +67,7 @@ export const grep: FilterCommand = (args, { dialect }) => {
   const wrong = ["A", "B", "C", "m"].find((letter) => !/^\d{1,9}$/.test(value(letter) ?? "0"))
   if (wrong !== undefined)
     return failed("grep", wrong === "m" ? "invalid max count" : `${value(wrong)}: invalid context length argument`, 2)
-  // Lines that stand before are held: as many as a screen could ever show.
+  // Leading context is buffered, so limit it to more than a screen could show.
   const number = (letter: string): number => Math.min(contextMax, Number(value(letter) ?? value("C") ?? 0))
   const limit = Number(value("m") ?? Number.POSITIVE_INFINITY)
   const [back, ahead] = has("o") || has("c") || has("q") ? [0, 0] : [number("B"), number("A")]
@@ -127,7 +127,7 @@ export const grep: FilterCommand = (args, { dialect }) => {
   return { filter: own, files: paths, unread: 2, each, always: has("H") || has("l") }
 }
 
-/** With -r, directories stand for the files below them. */
+/** With -r, directories expand to the files below them. */
 export const grepCommand: Command = (args, around) => {
   const options = parseOptions("grep", args, spec)
   const reading = grep(args, around)
@@ -146,7 +146,7 @@ export const grepCommand: Command = (args, around) => {
 }
 
 function expressionFor(pattern: string, flags: string): ReturnType<typeof expressionOf> {
-  // A word has no other beside it. With -o it is the first group.
+  // -w requires non-word characters on both sides. Group 1 is the word, for -o.
   const around = (source: string): string =>
     flags.includes("x") ? `^(?:${source})$` : flags.includes("w") ? String.raw`(?<!\w)(${source})(?:\W|$)` : source
   const ignoresCase = flags.includes("i")

@@ -11,7 +11,7 @@ const titles = (has: Options["has"]): Pick<Reading, "each"> => ({ each: has("q")
 const headSpec: OptionSpec = { flags: "q", valued: "nc", numeric: "n", long: { lines: "n", bytes: "c", quiet: "q" } }
 const tailSpec: OptionSpec = { ...headSpec, flags: "qfF", long: { ...headSpec.long, follow: "f" } }
 
-/** The first lines, or characters; `-n -2`: all but the last two. */
+/** `head`: the first lines or characters. `-n -2` prints all but the last two. */
 export const head: FilterCommand = (args, { dialect }) => {
   const options = parseOptions("head", args, headSpec)
   if ("type" in options) return options
@@ -41,7 +41,7 @@ export const head: FilterCommand = (args, { dialect }) => {
   return { filter: own, files: rest, ...titles(has) }
 }
 
-/** The last lines, or characters; `-n +2`: from the second one. */
+/** `tail`: the last lines or characters. `-n +2` starts at the second. */
 export const tail: FilterCommand = (args, { dialect }) => {
   const options = parseOptions("tail", args, tailSpec)
   if ("type" in options) return options
@@ -79,7 +79,7 @@ export const tail: FilterCommand = (args, { dialect }) => {
   return { filter: own, files: rest, ...titles(has) }
 }
 
-/** With -f or -F it goes on to print what is added to a file, looking once a second. */
+/** With -f or -F, it polls the file once a second and prints what was appended. */
 export const tailCommand: Command = (args, around) => {
   const options = parseOptions("tail", args, tailSpec)
   const printed = atOnce("tail", tail)(args, around)

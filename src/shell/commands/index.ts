@@ -24,7 +24,7 @@ import { basename, dirname, echo, expr, printf, seq } from "./words.ts"
 
 export { feed, type Reading } from "./filter.ts"
 
-/** Refuses the options that `spec` does not list, and gives the command the others one by one, in their short form. */
+/** Rejects options that `spec` does not list, and passes the others to the command separately, in their short form. */
 const checked = <Around, Result>(
   name: string,
   spec: OptionSpec,
@@ -82,7 +82,7 @@ export const filters: Readonly<Record<string, FilterCommand>> = {
   more: checked("more", {}, cat),
 }
 
-/** What BusyBox has, and so every machine and every image with a shell. */
+/** The BusyBox commands, which every machine and every image with a shell has. */
 export const commonCommands: Readonly<Record<string, Command>> = {
   ...Object.fromEntries(Object.entries(filters).map(([name, read]) => [name, atOnce(name, read)])),
   ...fileCommands,
@@ -119,5 +119,5 @@ export const commonCommands: Readonly<Record<string, Command>> = {
   sync: () => done(0),
 }
 
-/** What the laptop and the nodes have in addition, and only some images. */
+/** Additional commands that the laptop, the nodes and some images have. */
 export const installedCommands: Readonly<Record<string, Command>> = { column, envsubst, jq }

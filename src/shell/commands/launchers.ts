@@ -1,4 +1,4 @@
-// Commands that run other commands. Each hands a script to a new shell.
+// Commands that run other commands. Each passes a script to a new shell.
 import { seconds } from "../../base/time.ts"
 import { quoted } from "../quote.ts"
 import { readSetOptions } from "../set.ts"
@@ -83,7 +83,7 @@ const xargsSpec: OptionSpec = {
   leading: true,
 }
 
-/** The most characters of all commands of one xargs. */
+/** The maximum total length of the commands of one xargs, in characters. */
 const xargsMax = 4_000_000
 
 const wordsOf = (text: string): readonly string[] =>

@@ -8,7 +8,7 @@ export interface OptionSpec {
   readonly valued?: string
   /** Long names and their letters. An option without a letter maps to "" or, if it takes a value, to "=". */
   readonly long?: Readonly<Record<string, string>>
-  /** The letter that a bare number stands for, as in `head -5`. */
+  /** The option that a bare number sets, as in `head -5`. */
   readonly numeric?: string
   /** Options end at the first operand, as for commands that run another command. */
   readonly leading?: boolean

@@ -10,7 +10,7 @@ test.each([
   ["(a+)+b", "a+b"],
   ["a*a*a*a*a*a*a*a*b", "b"],
   ["(x?){30}x{30}", "a text of many a"],
-])("looks for %s in a time that grows with the text alone", (pattern) => {
+])("matches %s in linear time", (pattern) => {
   expect(finds(pattern, "a".repeat(20_000))).toBeUndefined()
 })
 
@@ -21,16 +21,16 @@ test.each([
   [String.raw`\<b`, "ab b", "b"],
   ["a{2}", "aab", "aa"],
   ["^[^ ]+", "one two", "one"],
-])("finds the longest of what %s means first", (pattern, text, found) => {
+])("finds the leftmost-longest match of %s", (pattern, text, found) => {
   expect(finds(pattern, text)).toBe(found)
 })
 
-test("takes signs of extended expressions for themselves in basic ones", () => {
+test("treats extended operators as literals in basic expressions", () => {
   expect(finds("(a+)", "x(a+)", false)).toBe("(a+)")
   expect(finds(String.raw`\(a\)\+`, "xaa", false)).toBe("aa")
 })
 
-test("says that a pattern can't refer back", () => {
+test("rejects backreferences", () => {
   expect(expressionOf(String.raw`(a)\1`, true, false)).toBe(refersBack)
   expect(finds(String.raw`a\\1`, String.raw`a\1`)).toBe(String.raw`a\1`)
 })

@@ -12,10 +12,13 @@ const classes: Readonly<Record<string, string>> = {
   xdigit: "0-9A-Fa-f",
 }
 
-/** What is said of a pattern that repeats what it has found: RE2, which finds all others in a time that grows with the text alone, has no such thing. */
+/** The error for a backreference. RE2 does not support them, because it guarantees linear-time matching. */
 export const refersBack = "backreferences in patterns are not simulated"
 
-/** A POSIX regular expression, basic or extended, or several of them, one a line; undefined where it is none, or why it is not taken. `around` puts it between others. */
+/**
+ * Compiles POSIX basic or extended regular expressions, one per line. Returns undefined if they are invalid, or an
+ * error for a backreference. `wrap` adds source around the pattern.
+ */
 export function expressionOf(
   pattern: string,
   extended: boolean,
@@ -34,7 +37,7 @@ export function expressionOf(
   )
 }
 
-/** An expression as RE2 reads it; undefined where it is none. */
+/** Compiles an RE2 expression. Returns undefined if it is invalid. */
 export function compiled(source: string, flags: number): RE2JS | undefined {
   try {
     return RE2JS.compile(source, flags)
@@ -83,6 +86,6 @@ function bracket(pattern: string, from: number): { readonly text: string; readon
     } else if (c === "]" && !first) return { text: `${text}]`, end: i }
     else text += c === "\\" || c === "[" || c === "]" ? `\\${c}` : c
   }
-  // None is closed, as whoever reads it will say.
+  // The bracket is never closed. RE2 will report the error.
   return { text: "[", end: from }
 }

@@ -30,7 +30,7 @@ interface State {
   readonly number: number
   /** Which ranges are open. */
   readonly open: readonly boolean[]
-  /** The line before the one that comes: whether it is the last shows then. */
+  /** The previous line, held back until it is known whether it is the last. */
   readonly held: string | null
 }
 
@@ -64,7 +64,7 @@ const withHeld = <T extends { readonly state: State }>(next: T, held: string): T
   state: { ...next.state, held },
 })
 
-/** With -i each file is written again. */
+/** With -i, each file is rewritten in place. */
 export const sedCommand: Command = (args, around) => {
   const inPlace = args.some((arg) => /^-[nEr]*i/.test(arg) || arg === "--in-place")
   if (!inPlace) return atOnce("sed", sed)(args, around)
@@ -110,7 +110,7 @@ function argumentsOf(
   return typeof edits === "string" ? failed("sed", `-e expression #1: ${edits}`) : { edits, quiet, files: rest }
 }
 
-/** The commands of a script; or what is wrong with it. */
+/** Parses a script into its commands, or returns an error message. */
 function parse(script: string, extended: boolean): readonly Edit[] | string {
   const edits: Edit[] = []
   let rest = script.trim()
@@ -175,7 +175,7 @@ function actOf(text: string, extended: boolean): { readonly act: Edit["act"]; re
   }
 }
 
-/** "/a/b/rest", with any character in the place of the slash. */
+/** Splits "/a/b/rest". Any character can be the delimiter. */
 function delimited(
   text: string,
 ): { readonly first: string; readonly second: string; readonly rest: string } | undefined {
@@ -237,7 +237,9 @@ function apply(
   return { state: { number, open, held: null }, output: said, ...(over ? { over: 0 } : {}) }
 }
 
-/** A line that grows longer ends the command: a few replacements that double it would be more than a string may hold. */
+/**
+ * A longer line ends the command, because a few substitutions that double it would exceed the maximum string length.
+ */
 const lineMax = 1_000_000
 
 function substituted(
@@ -256,7 +258,7 @@ function substituted(
   return changed.length + line.length - from > lineMax ? undefined : changed + line.slice(from)
 }
 
-/** What is put there: `&` is what was found, `\1` its first group. */
+/** Expands a replacement: `&` is the match, and `\1` its first group. */
 const filled = (into: string, found: RegExpMatchArray): string =>
   into.replace(/\\(.)|&/g, (whole, c = "") =>
     whole === "&" ? found[0] : c === "n" ? "\n" : c === "t" ? "\t" : /\d/.test(c) ? (found[Number(c)] ?? "") : c,

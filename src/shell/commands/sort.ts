@@ -5,7 +5,7 @@ const byCodeUnits = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 
 
 type Compare = (a: string, b: string) => number
 
-/** `sort`: by whole lines, or by keys of fields; a tie goes by the whole line, as in the C locale. */
+/** `sort`, by whole lines or by key fields. Ties are broken by the whole line, as in the C locale. */
 export const sort: FilterCommand = (args) => {
   const keys = args.flatMap((arg, i) => (/^-k./.test(arg) ? [arg.slice(2)] : args[i - 1] === "-k" ? [arg] : []))
   const { flags, values, rest } = valuesOf(args, "kt")
@@ -22,7 +22,7 @@ export const sort: FilterCommand = (args) => {
   return { filter: own, files: rest }
 }
 
-/** What letters say of an order: n numbers, h with units, V versions, f whatever the case, r the other way round. */
+/** The comparator for sort flags: n numeric, h with units, V versions, f ignoring case, r reversed. */
 function ordered(letters: string): Compare {
   const turn = letters.includes("r") ? -1 : 1
   if (letters.includes("h")) return (a, b) => turn * (withUnit(a) - withUnit(b))
@@ -57,7 +57,7 @@ function byVersion(a: string, b: string): number {
   return 0
 }
 
-/** "2", "2,3", "2nr": fields from one to another. */
+/** The comparator for a key such as "2", "2,3" or "2nr". */
 function ofKey(key: string, separator: string | undefined, letters: string): Compare {
   const [, from = "1", own = "", to = "", also = ""] =
     /^(\d+)(?:\.\d+)?([a-zA-Z]*)(?:,(\d+)(?:\.\d+)?([a-zA-Z]*))?/.exec(key) ?? []
@@ -74,7 +74,7 @@ interface Run {
   readonly count: number
 }
 
-/** Lines that follow their like are left out. */
+/** `uniq`: omits adjacent repeated lines. */
 export const uniq: FilterCommand = (args) => {
   const { flags, rest } = valuesOf(args, "")
   const same = (a: string, b: string): boolean => (flags.includes("i") ? a.toLowerCase() === b.toLowerCase() : a === b)

@@ -11,7 +11,7 @@ export const unameOf = (hostName: string): Command =>
     return done(0, `${asked.map(([, fact]) => fact).join(" ")}\n`)
   })
 
-/** `hostname`. `fullName` is what /etc/hosts has first for its address. */
+/** `hostname`. `fullName` is the first name for its address in /etc/hosts. */
 export const hostnameOf = (name: string, address: string, fullName = name): Command =>
   withOptions("hostname", { flags: "iIsfd", long: { fqdn: "f", short: "s", "ip-address": "i" } }, ({ has, rest }) => {
     if (rest.length > 0) return done(1, "", "hostname: setting the host name is not simulated\n")

@@ -14,7 +14,7 @@ export function parseTee(args: readonly string[]): Tee | Ended {
     : { files: options.rest.filter((path) => path !== "/dev/null"), append: options.has("a") }
 }
 
-/** Writes a text to the files of a `tee`. Returns what belongs on standard error. */
+/** Writes text to the files of a `tee`. Returns the messages for standard error. */
 export function writeCopies(
   { files: paths, append }: Tee,
   text: string,
@@ -30,7 +30,7 @@ export function writeCopies(
   return { errors, failed }
 }
 
-/** `tee` where all input is there. */
+/** `tee` for input that is already complete. */
 export const tee: Command = (args, around) => {
   const parsed = parseTee(args)
   if ("type" in parsed) return parsed

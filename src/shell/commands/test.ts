@@ -61,7 +61,7 @@ function unary(operator: string, word: string, files: FileSystem): boolean {
   }
 }
 
-/** The orders in which each operator holds: less, equal, greater. */
+/** The orderings for which each operator is true: less, equal or greater. */
 const comparisons: Readonly<Record<string, string>> = {
   "=": "=",
   "==": "=",

@@ -46,7 +46,7 @@ const paste = ofInputs("paste", { flags: "s", valued: "d" }, (inputs, { has, val
   const row = (cells: readonly string[]): string =>
     cells.map((cell, i) => (i === 0 ? "" : delimiters.charAt((i - 1) % delimiters.length)) + cell).join("")
   if (has("s")) return joined(inputs.map((input) => row(linesIn(input))))
-  // All operands "-" take turns on the one standard input.
+  // Multiple "-" operands read lines from standard input in turn.
   const shared = inputs
     .filter(({ path }) => path === "-")
     .slice(0, 1)

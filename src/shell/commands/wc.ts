@@ -18,13 +18,13 @@ type Counts = readonly [lines: number, words: number, characters: number]
 /** The bytes of a large file that are not stored. */
 const omittedBytes = (line: string): number => sizeOfText(line) - line.length
 
-/** Lines, words and characters. */
+/** `wc`: counts lines, words and characters. */
 export const wc: FilterCommand = (args, { dialect }) => {
   const { flags, rest } = valuesOf(args, "")
   const asked = ["l", "w", "c"].map(
     (flag) => flags === "" || flags.includes(flag) || (flag === "c" && flags.includes("m")),
   )
-  // The usual tool makes columns of several numbers as wide as it can foresee.
+  // GNU wc pads its columns to the width that it can predict.
   const width =
     dialect === "bash" && asked.filter(Boolean).length > 1 && rest.length === 0
       ? 7
@@ -36,7 +36,7 @@ export const wc: FilterCommand = (args, { dialect }) => {
       .filter((_, i) => asked[i])
       .map((count) => String(count).padStart(width))
       .join(" ")
-  // Of a large file, only the size is known.
+  // Only the size of a large file is known.
   const own = (flags === "c" ? uncheckedFilter : filter)<Counts>(
     [0, 0, 0],
     ([lines, words, characters], line) => ({
@@ -57,7 +57,7 @@ export const wc: FilterCommand = (args, { dialect }) => {
   return { filter: own, files: rest, each: named, always: true, total: sum }
 }
 
-/** A text as it is; -n and -b number its lines, and -A, -E and -T show tabs and line ends. */
+/** `cat`. -n and -b number the lines, and -A, -E and -T show tabs and line ends. */
 export const cat: FilterCommand = withOptions(
   "cat",
   { flags: "nbAET", long: { number: "n" } },
@@ -75,7 +75,7 @@ export const cat: FilterCommand = withOptions(
   },
 )
 
-/** A text upside down, by lines or within them. */
+/** `tac` reverses the order of lines, and `rev` reverses each line. */
 export const tac: FilterCommand = (args) => ({ filter: allLines((lines) => lines.toReversed().join("")), files: args })
 export const rev: FilterCommand = (args) => ({
   filter: eachLine((line) => `${Array.from(withoutEnd(line)).toReversed().join("")}\n`),

@@ -5,7 +5,7 @@ import { commonCommands } from "./index.ts"
 const run = (name: string, args: readonly string[], input = ""): unknown =>
   commonCommands[name]?.(args, { input, dialect: "sh" } as Surroundings)
 
-it("printf fills up to a width, and uses its format again", () => {
+it("printf pads to a width, and reuses its format", () => {
   expect(run("printf", ["%-3s|%03d\\n", "a", "7", "b", "8"])).toEqual({
     type: "done",
     code: 0,
@@ -20,13 +20,13 @@ it.each([
   [["-I"], "2026-01-01"],
   [["-u", "-Iseconds"], "2026-01-01T12:00:00+00:00"],
   [["-R"], "Thu, 01 Jan 2026 12:00:00 +0000"],
-])("date %j tells the time", (args, said) => {
+])("date %j prints the time", (args, said) => {
   expect(
     commonCommands["date"]?.(args, { now: 1_767_268_800_000_000, time: "2026-01-01T12:00:00Z" } as Surroundings),
   ).toMatchObject({ code: 0, output: `${said}\n` })
 })
 
-it("date says that it knows no time but now", () => {
+it("date rejects -d as not simulated", () => {
   expect(run("date", ["-d", "yesterday"])).toMatchObject({
     code: 1,
     output: "",
@@ -38,6 +38,6 @@ it.each([
   ["printf", ["%999999999d", "1"], ""],
   ["printf", ["%99999d", ...Array.from({ length: 10_000 }, String)], ""],
   ["sed", [`i ${"x".repeat(9_000)}`], "\n".repeat(100_000)],
-])("%s never says more than a machine can hold", (name, args, input) => {
+])("%s fails rather than producing unbounded output", (name, args, input) => {
   expect(run(name, args, input)).toMatchObject({ code: 1 })
 })

@@ -35,10 +35,10 @@ export const dashEcho = (args: readonly string[]): Ended =>
 
 const conversion = /%(-?)(0?)(\d*)(?:\.(\d+))?([sdiqbxXofeEgGcu%])/g
 
-/** The most characters that one call prints: a width may be any number. */
+/** The maximum output of one call, in characters, because a width can be arbitrarily large. */
 const printedMax = 1_000_000
 
-/** The format is used again as long as there are arguments. */
+/** `printf`. The format is reused while arguments remain. */
 export const printf: Command = (words) => {
   const [format, ...args] = words[0] === "--" ? words.slice(1) : words
   if (format === undefined) return done(2, "", "printf: usage: printf [-v var] format [arguments]\n")
@@ -105,7 +105,7 @@ function converted(kind: string, value: string, precision: string | undefined): 
   }
 }
 
-/** The most lines of a sequence: somebody has to hold them. */
+/** The maximum length of a sequence, because its output is held in memory. */
 const lengthMax = 100_000
 
 export const seq: Command = (args) => {

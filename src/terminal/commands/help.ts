@@ -1,10 +1,10 @@
 import { done, failed } from "../../shell/commands/contract.ts"
 import type { Machine, TerminalCommand } from "../machine.ts"
 
-/** What a screen is wide. */
+/** The screen width. */
 const columns = 80
 
-/** Names side by side, as many as fit. */
+/** Lays out names in as many columns as fit. */
 function inColumns(names: readonly string[]): string {
   const width = Math.max(...names.map(({ length }) => length)) + 2
   const across = Math.floor((columns - 2) / width)
@@ -20,7 +20,10 @@ function inColumns(names: readonly string[]): string {
   ).join("")
 }
 
-/** What there is to call, and the keys that help: what a shell says to "help" is of little use where much of it is not there. */
+/**
+ * `help` lists the available commands and key bindings. Bash's own help would mostly describe features that are not
+ * simulated.
+ */
 export const helpWith =
   (namesOf: (machine: Machine) => readonly string[]): TerminalCommand =>
   (_, { machine }) =>
@@ -29,7 +32,7 @@ export const helpWith =
       `${machine.programs["kubectl"] ? "Use kubectl to work with the cluster. Try kubectl get nodes or kubectl --help.\n" : ""}Tab completes a word (press twice for choices). Ctrl-R searches history. Ctrl-C stops a command.\nAvailable commands:\n${inColumns(namesOf(machine))}`,
     )
 
-/** The lines that were entered on this machine, numbered; or so many of the last ones. */
+/** `history` prints the lines entered on this machine, numbered. A count limits it to the last ones. */
 export const history: TerminalCommand = ([count], { entered }) => {
   if (count !== undefined && !/^\d+$/.test(count))
     return failed("history", `${count}: not simulated: use history or history COUNT`)

@@ -5,7 +5,7 @@ import type { Here, Terminal } from "../machine.ts"
 /** Thrown when a command reads its input before that is complete. The command is run again once it is. */
 export class InputNeeded extends Error {}
 
-/** What a command of a shell has to do with. */
+/** Builds the context for a command that a shell runs. */
 export const surroundings = (
   { state, context, machine }: Terminal,
   shell: ShellState,

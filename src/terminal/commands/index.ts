@@ -13,19 +13,19 @@ import { lookups } from "./lookup.ts"
 import { openssl, opensslReadsInput } from "./openssl.ts"
 import { watch } from "./watch.ts"
 
-/** Editors: opening the built-in editor. */
+/** Every editor command opens the built-in editor. */
 const edit: TerminalCommand = (args) => {
   const [path] = args.filter((arg) => !/^[-+]/.test(arg))
   return path === undefined ? failed("edit", "specify a file to edit") : { type: "edit", path }
 }
 
-/** kubectl and its aliases always complete, so asking for that succeeds. */
+/** Completion for kubectl and its aliases is always on, so registering it succeeds. */
 const complete: TerminalCommand = (args) =>
   args.includes("__start_kubectl")
     ? done(0)
     : failed("complete", "custom completions are not simulated: Tab completion is built in")
 
-/** What the terminal of every machine has, besides the commands of any shell. */
+/** The commands that every machine's terminal has, besides the common shell commands. */
 const usual: Readonly<Record<string, TerminalCommand>> = {
   ...lookups,
   ...installedCommands,
@@ -52,7 +52,7 @@ const usual: Readonly<Record<string, TerminalCommand>> = {
   uname: (args, here) => unameOf(here.context.hostName)(args, here),
 }
 
-/** What bash or a usual Linux has, and the simulation does not. */
+/** Commands of bash or a regular Linux system that are not simulated, with their error messages. */
 const nowhere: Readonly<Record<string, string>> = {
   "!!": "not simulated: press the Up arrow key",
   bg: "not simulated: end the command with & to run it in the background",
@@ -63,7 +63,7 @@ const nowhere: Readonly<Record<string, string>> = {
   ),
 }
 
-/** What may be called by name on a machine: for completion. */
+/** The names of a machine's commands, for completion. */
 export const programNames = ({ commands, programs }: Machine): readonly string[] =>
   [
     ...new Set([
@@ -78,13 +78,13 @@ export const programNames = ({ commands, programs }: Machine): readonly string[]
 const ownIn = <T>(all: Readonly<Record<string, T>>, name: string): T | undefined =>
   Object.hasOwn(all, name) ? all[name] : undefined
 
-/** A command that is named by its path in a system directory, by its plain name. */
+/** Strips a system bin directory from the command name. */
 export const withoutSystemPath = ([name = "", ...args]: readonly string[]): readonly string[] => [
   name.replace(/^\/(?:usr\/)?s?bin\/(?=[^/]+$)/, ""),
   ...args,
 ]
 
-/** What a command's words come to; undefined where there is none of that name. */
+/** Runs a command. Returns undefined if there is no such command. */
 export function runCommand([name = "", ...args]: readonly string[], here: Here): TerminalDone | undefined {
   const command: TerminalCommand | undefined =
     ownIn(here.machine.commands, name) ?? ownIn(usual, name) ?? ownIn(commonCommands, name)
@@ -104,7 +104,7 @@ export function runCommand([name = "", ...args]: readonly string[], here: Here):
   return { type: "script", text, parameters: [name, ...args] }
 }
 
-/** Whether a command reads line by line what its shell reads. */
+/** Whether a command filters its standard input line by line. */
 export function readsByLine([name = "", ...args]: readonly string[]): boolean {
   const reading = ownIn(filters, name)?.(args, { dialect: "bash" })
   return (
@@ -115,6 +115,6 @@ export function readsByLine([name = "", ...args]: readonly string[]): boolean {
   )
 }
 
-/** Whether a command needs all that it reads before it begins. */
+/** Whether a command needs all of its input before it starts. */
 export const readsAll = ([name = "", ...args]: readonly string[], { programs }: Machine): boolean =>
   (name === "openssl" && opensslReadsInput(args)) || (ownIn(programs, name)?.readsAll?.(args) ?? false)

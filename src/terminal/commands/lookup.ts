@@ -4,7 +4,7 @@ import { builtinNames } from "../../shell/index.ts"
 import type { Here, TerminalCommand } from "../machine.ts"
 import { quoted } from "../../shell/quote.ts"
 
-/** Commands that are the shell's own, like those of `builtinNames`, though they are written as commands here. */
+/** Shell builtins that are implemented as commands here, and so are not in `builtinNames`. */
 const inside: readonly string[] = ["type", "command", "history", "help"]
 const builtin: readonly string[] = [...builtinNames, ...inside, "echo", "printf", "test", "[", "true", "false", ":"]
 const keywords: readonly string[] = [
@@ -21,7 +21,7 @@ const keywords: readonly string[] = [
   "function",
 ]
 
-/** Whether there is a program of that name to be run. */
+/** Whether an executable of that name exists. */
 const isProgram = (name: string, { machine, context }: Here): boolean =>
   !inside.includes(name) &&
   !machine.isUninstalled?.(name, context) &&
@@ -66,7 +66,7 @@ function named(names: readonly string[], here: Here): Done {
   return done(found.length === names.length ? 0 : 1, found.map((each) => `${each}\n`).join(""))
 }
 
-/** Commands that tell what a name stands for. */
+/** `type`, `which` and `command`, which report what a name refers to. */
 export const lookups: Readonly<Record<string, TerminalCommand>> = {
   type,
   which: (names, here) => {

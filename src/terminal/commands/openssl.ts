@@ -26,7 +26,7 @@ type Options = ReadonlyMap<string, string>
 interface Subcommand {
   readonly valued: readonly string[]
   readonly switches: readonly string[]
-  /** Returns what it prints. */
+  /** Returns the command's output. */
   readonly run: (options: Options, here: Here, operand: string | undefined) => string
 }
 

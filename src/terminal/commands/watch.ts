@@ -2,7 +2,7 @@ import { done } from "../../shell/commands/contract.ts"
 import type { TerminalCommand } from "../machine.ts"
 import { quoted } from "../../shell/quote.ts"
 
-/** Runs a command again and again on a screen that is wiped before. */
+/** `watch` runs a command repeatedly, clearing the screen each time. */
 export const watch: TerminalCommand = (args, { context }) => {
   const { values, rest, seconds } = watched(args)
   const other = Object.keys(values).find((letter) => !"nt".includes(letter))
@@ -30,7 +30,7 @@ function watched(args: readonly string[]): {
   return { values, rest: args.slice(at), seconds: Math.max(0.1, Number(values["n"] ?? 2) || 2) }
 }
 
-/** What a screen is wide. */
+/** The screen width. */
 const columns = 80
 
 function watchScript(command: string, seconds: number, untitled: boolean, host: string): string {

@@ -18,13 +18,13 @@ interface Late extends Body {
   readonly id: number
 }
 
-/** Whatever time somebody gives: nobody waits longer. */
+/** The upper bound for any timeout. */
 const patienceMax = minutes(24 * 60)
 
-/** More than a program asks. */
+/** More requests than any program makes. */
 const asksPerFlow = 10_000
 
-/** Asks for a program; {@link hearNetwork} hears what comes of it. */
+/** Sends a program's network request. {@link receiveNetworkResult} handles the result. */
 export function askNetwork(at: Terminal, flow: number, ask: Sent): "later" {
   const { context } = at
   const asked = (at.state.calls.get(flow)?.asked ?? 0) + 1
@@ -33,7 +33,10 @@ export function askNetwork(at: Terminal, flow: number, ask: Sent): "later" {
   return "later"
 }
 
-/** Sends an ask, from a Pod's address if one is given. {@link resultOf} gives `id` back with the result, or when `timer` runs out. */
+/**
+ * Sends a request, from a Pod's address if one is given. {@link resultOf} returns `id` with the result, or when `timer`
+ * fires.
+ */
 export function sendAsk(context: Context, timer: string, id: number, ask: Sent, podAddress?: string): void {
   const late: Late = { type: "network/late", id }
   context.timer(timer, (context.now + Math.min(patienceMax, Math.max(1, ask.withinMicros))) as Micros, late)
@@ -59,7 +62,10 @@ export function activateSsh(context: Context, address: string): void {
   if (host !== undefined) sendTo(context, host, activation, 1, 0)
 }
 
-/** What a message is about: the program that asked, and what it is told; undefined where nobody waits for it. */
+/**
+ * Matches a message to the program that is waiting for it, and returns that program's flow and result. Undefined if
+ * none is waiting.
+ */
 export function hearNetwork(
   { state, context }: Terminal,
   body: Body,
@@ -71,7 +77,7 @@ export function hearNetwork(
   const flow = Math.floor(heard.id / asksPerFlow)
   if (state.calls.get(flow)?.asked !== heard.id % asksPerFlow) return undefined
   context.cancel(`request/${flow}`)
-  // What is told of once is waited for no more.
+  // Advance the counter so that a duplicate result is ignored.
   note(state, flow, { asked: (heard.id % asksPerFlow) + 1 })
   return { flow, result: heard.result }
 }

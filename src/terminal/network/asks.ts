@@ -17,13 +17,13 @@ import type { Flow } from "../../sim/flows.ts"
 import { readFile, type Ask } from "../asks.ts"
 import type { RpcAsk } from "../rpc.ts"
 
-/** What a program asks of who listens on a port: whether anybody does, or for a page. */
+/** The payload of an exchange: a connection attempt, an HTTP request or a DNS query. */
 export type Words =
   | TlsHello
   | WebRequest
   | { readonly type: "container/request"; readonly protocol: "dns"; readonly message: Question }
 
-/** What programs ask of the network, besides the requests of kubectl. */
+/** The network effects that programs can yield, besides kubectl's requests. */
 export type NetworkAsk =
   | RpcAsk
   | {
@@ -33,9 +33,9 @@ export type NetworkAsk =
       readonly words: Words
       readonly withinMicros: Micros
     }
-  /** Whether anybody has an address: the outcome is "refused" where its host has answered, "rejected" by a rule on the way, or "late". */
+  /** Sends a ping. The result is "refused" if the host replied, "rejected" if a rule blocked it, or "late". */
   | { readonly type: "echo"; readonly address: string; readonly withinMicros: Micros }
-  /** Asks a name server for the addresses of a name; the outcome is its {@link Answer}, or why there is none. */
+  /** Sends a DNS query. The result is the {@link DnsResponse}, or why there is none. */
   | {
       readonly type: "question"
       readonly server: string
@@ -45,19 +45,22 @@ export type NetworkAsk =
     }
   /** Calls the machine's own `perform`. */
   | { readonly type: "operation"; readonly operation: string; readonly args: readonly unknown[] }
-  /** Waits for text on standard input; the outcome is null at its end. */
+  /** Waits for text on standard input. The result is null at its end. */
   | { readonly type: "input" }
-  /** Has a machine start its ssh server, if it is not running. */
+  /** Starts a machine's ssh server, if it is not running. */
   | { readonly type: "activate ssh"; readonly address: string }
 
-/** What came of an exchange. */
+/** The result of an exchange. */
 export type Exchanged =
   | ({ readonly type: string } & Partial<Omit<WebResponse, "type">> & Pick<TlsReply, "tls">)
   | { readonly error: NetError }
 
 export type NetworkRun<T> = Flow<Ask | NetworkAsk, T>
 
-/** Who was asked for a name, and what came of it; the last answer where no name of the search list is there. */
+/**
+ * The result of a DNS lookup, with the server and name queried. If no name in the search list exists, this is the last
+ * response.
+ */
 export interface Resolved {
   readonly server: string
   readonly name: string
@@ -66,7 +69,7 @@ export interface Resolved {
 
 const text = (file: unknown): string => (typeof file === "string" ? file : "")
 
-/** Asks for a name as the machine's /etc/resolv.conf says, or that server. */
+/** Resolves a name according to the machine's /etc/resolv.conf, or with the given server. */
 export function* resolve(
   host: string,
   asked?: string,
@@ -90,7 +93,7 @@ export function* resolve(
       last = { server, name, answer }
       if (typeof answer === "object") break
     }
-    // Who does not answer for one name does not for the next one either.
+    // If the servers do not respond for one name, they will not for the next either.
     if (typeof last.answer === "string" || hasRecords(last.answer)) return last
   }
   return last
@@ -104,7 +107,7 @@ function* askOverTcp(address: string, message: Question, withinMicros: Micros): 
   return got === "late" ? got : (got.message ?? "refused")
 }
 
-/** The address of a host: it may be one, stand in /etc/hosts, or be asked for. */
+/** A host's address: the host itself if it is an IP address, or else from /etc/hosts or DNS. */
 export function* addressOf(host: string, limit?: Micros): NetworkRun<string | undefined> {
   if (host === "localhost") return "127.0.0.1"
   if (parseAddress(host)?.family === 4) return host

@@ -8,7 +8,7 @@ type Flow = ReturnType<typeof flowsOn>[number]
 const numbers = { tcp: 6, udp: 17 } as const
 const states = { asked: "SYN_SENT", open: "ESTABLISHED", over: "TIME_WAIT", refused: "CLOSE" } as const
 
-/** Flags that choose among flows by something of them. */
+/** The flags that filter flows, with the field that each compares. */
 const filters: Readonly<Record<string, (flow: Flow) => string | number>> = {
   "-p": ({ protocol }) => protocol,
   "--proto": ({ protocol }) => protocol,
@@ -22,7 +22,7 @@ const filters: Readonly<Record<string, (flow: Flow) => string | number>> = {
   "--orig-port-dst": ({ to }) => to.port,
 }
 
-/** Lists the flows that the machine remembers: those that began on it, and those that its rules sent on. */
+/** Lists the machine's tracked flows: those that started on it, and those that its rules forwarded. */
 export const conntrack: TerminalCommand = (args, { context }) => {
   const [command, ...rest] = args
   if (command !== "-L" && command !== "--dump")
@@ -45,7 +45,7 @@ export const conntrack: TerminalCommand = (args, { context }) => {
   )
 }
 
-/** Who asked whom, and how the answers look that it waits for: there the rules show. */
+/** Formats a flow's original direction and its expected reply, which shows the effect of NAT. */
 function flowText({ protocol, seconds, state, source, to, target, seen, flow }: Flow): string {
   const port = sourcePortOf(flow)
   const unreplied = state === "asked" ? "[UNREPLIED] " : ""

@@ -83,7 +83,7 @@ class CurlError extends Error {
   }
 }
 
-/** What is known of a transfer for -w, also of one that failed. */
+/** The details of a transfer for -w, even if it failed. */
 interface Progress {
   response?: Response
 }
@@ -243,7 +243,7 @@ function headLines({ scheme }: Url, { status, headers }: Response): readonly str
   return [isHttp2 ? `HTTP/2 ${status} ` : `HTTP/1.1 ${statusLine(status)}`, ...fields, ""]
 }
 
-/** What -v prints. */
+/** The output of -v. */
 function trace({ url, method, headers }: Transfer, outcome: Response | Failure): string {
   if (outcome.address === "") return ""
   const trying = `*   Trying ${outcome.address}:${url.port}...\n`

@@ -12,10 +12,10 @@ interface Asked {
   readonly plus: ReadonlySet<string>
 }
 
-/** Options that are understood. Without +search a name is asked for as it stands. */
+/** The supported + options. Without +search, a name is queried exactly as given. */
 const known: readonly string[] = ["short", "search", "noall", "answer", "nocmd", "nocomments", "tcp", "notcp"]
 
-/** Asks a name server for the addresses of a name, or with -x for the name of an address, in the words of BIND's dig. */
+/** Looks up a name's addresses or, with -x, an address's name. The output follows BIND's dig. */
 export function* dig({ argv }: ProgramArgs): NetworkRun<number> {
   const asked = read(argv)
   if (typeof asked === "string") {
@@ -80,7 +80,7 @@ function read(argv: readonly string[]): Asked | string {
     : { host, server, plus, record }
 }
 
-/** Name, type and value of each record: what a name leads to, and its addresses. */
+/** The name, type and value of each record in a response. */
 function recordsOf(
   name: string,
   { leads = [], services = [], addresses }: Answer,
@@ -94,6 +94,6 @@ function recordsOf(
   ]
 }
 
-/** A text, and tabs up to a column; a space where it is longer. */
+/** Pads a text with tabs up to a column, or adds a space if it is longer. */
 const columns = (text: string, width: number): string =>
   text + (text.length >= width ? " " : "\t".repeat(Math.ceil((width - text.length) / 8)))

@@ -30,7 +30,7 @@ const originOf = ({ scheme, host, port }: Url): string =>
 
 const urlText = (url: Url): string => originOf(url) + url.path
 
-/** Where a response redirects to; undefined if it does not. */
+/** The URL that a response redirects to, if any. */
 export function redirectOf(url: Url, { status, headers }: Response): Url | undefined {
   const location = headers["location"]
   if (status < 300 || status >= 400 || location === undefined) return undefined
@@ -70,7 +70,7 @@ export interface Response {
   readonly status: number
   readonly headers: Readonly<Record<string, string>>
   readonly body: string
-  /** The body goes on as a stream: a watch or a followed log. */
+  /** The body continues as a stream: a watch or a followed log. */
   readonly streams: boolean
   /** The certificate of a server other than the control plane's. */
   readonly serverCertificate?: string
@@ -170,7 +170,7 @@ function* plainly(wanted: Transfer, address: string): NetworkRun<Response | Fail
   }
 }
 
-/** The handshake reports a rejected certificate in Go's words. */
+/** The handshake reports a rejected certificate with Go's error message. */
 function reasonOf({ code, message }: NetError): Failure["why"] {
   if (!message.includes("failed to verify certificate")) return code
   if (message.includes("has expired")) return "expired"

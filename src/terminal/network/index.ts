@@ -10,7 +10,7 @@ import { ping } from "./ping.ts"
 import { ssh } from "./ssh.ts"
 import { gnuWget } from "./wget.ts"
 
-/** Commands that show and change what a machine keeps of the network. */
+/** Commands that show and change a machine's network state. */
 export const networkCommands: Readonly<Record<string, TerminalCommand>> = {
   conntrack,
   ip,
@@ -18,7 +18,7 @@ export const networkCommands: Readonly<Record<string, TerminalCommand>> = {
   "iptables-save": iptablesSave,
 }
 
-/** Programs that ask others. */
+/** Network clients. */
 export const networkPrograms: Readonly<Record<string, CallProgram>> = {
   curl,
   dig: { run: dig },

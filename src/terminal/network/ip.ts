@@ -7,11 +7,11 @@ import { done, type Done } from "../../shell/commands/contract.ts"
 import type { Context } from "../../sim/types.ts"
 import type { TerminalCommand } from "../machine.ts"
 
-/** All machines are on one network, and whatever else there is lies behind its router. */
+/** All machines are on one network, and everything else is behind its gateway. */
 const [uplink, gateway, size] = ["eth0", "10.0.0.1", 16]
 const bridge = "cni0"
 
-/** Shows addresses and routes, and changes routes. */
+/** `ip`: shows addresses and routes, and changes routes. */
 export const ip: TerminalCommand = (args, { context }) => {
   const words = args.filter((arg) => !["-4", "-c=never"].includes(arg))
   const brief = words.includes("-br") || words.includes("-brief")
@@ -37,7 +37,7 @@ const onlyShown = (object: string, verb: string): Done =>
 
 interface Device {
   readonly name: string
-  /** Behind the name where it is one end of a pair. */
+  /** The suffix after the name, if it is one end of a veth pair. */
   readonly end: string
   readonly flags: string
   readonly more: string
@@ -46,7 +46,7 @@ interface Device {
   readonly scope: "host" | "global"
 }
 
-/** An address of the kind that is made up, from the numbers of something that is alone in having them. */
+/** A locally administered MAC address, derived from bytes that are unique to the device. */
 const etherOf = (numbers: readonly number[]): string =>
   ["02", "42", ...numbers.map((number) => number.toString(16).padStart(2, "0"))].join(":")
 const bytesOf = (address: string): readonly number[] => address.replace(/\/.*$/, "").split(".").map(Number)
@@ -101,7 +101,7 @@ function devicesOf(context: Context): readonly Device[] {
   ]
 }
 
-/** The first address of the node's block is the bridge's own. */
+/** The bridge has the first address of the node's Pod CIDR. */
 const bridgeAddress = (block: string): string => block.replace(/\d+\/(\d+)$/, "1/$1")
 
 function devices(context: Context, words: readonly string[], brief: boolean, withAddresses: boolean): Done {
@@ -135,7 +135,7 @@ function devices(context: Context, words: readonly string[], brief: boolean, wit
   return done(0, lines.map((line) => `${line}\n`).join(""))
 }
 
-/** What the machine itself has, whoever sets routes besides. */
+/** The machine's built-in routes, which exist regardless of the routing table. */
 const ownRoutes = (context: Context): readonly { readonly to: string; readonly text: string }[] => [
   { to: "default", text: `default via ${gateway} dev ${uplink} ` },
   { to: "10.0.0.0/16", text: `10.0.0.0/${size} dev ${uplink} proto kernel scope link src ${ownAddress(context)} ` },
@@ -190,7 +190,7 @@ function route(context: Context, verb: string, words: readonly string[]): Done {
 
 const startOf = (to: string): number => blockOf(to)?.from ?? -1
 
-/** Which way an address would be reached. */
+/** `ip route get`: the route that an address would take. */
 function got(context: Context, address: string): Done {
   if (numberOf(address) === undefined)
     return done(1, "", `Error: any valid prefix is expected rather than "${address}".\n`)

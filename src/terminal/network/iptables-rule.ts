@@ -1,7 +1,7 @@
 import { parseCidr } from "../../base/cidr.ts"
 import type { Match, Rule, Target } from "../../net/netfilter.ts"
 
-/** What is wrong with the words of a rule, or what of them is not simulated. */
+/** An invalid rule, or one that uses a feature that is not simulated. */
 export class BadRule extends Error {}
 
 const targets: Readonly<Record<string, Target["type"]>> = {
@@ -12,12 +12,12 @@ const targets: Readonly<Record<string, Target["type"]>> = {
   MASQUERADE: "masquerade",
 }
 
-/** Matches whose names may stand before their options, and say nothing themselves. */
+/** Match modules that -m may name. Naming one has no effect by itself. */
 const modules: readonly string[] = ["tcp", "udp", "comment", "conntrack", "state", "addrtype", "statistic"]
 
 type Fields = { -readonly [K in keyof Match]?: Match[K] }
 
-/** Reads the words behind a rule's chain, as iptables takes them. `isChain`: whether there is a chain of that name. */
+/** Parses the arguments after a rule's chain, as iptables does. `isChain` checks whether a chain exists. */
 export function readRule(words: readonly string[], isChain: (name: string) => boolean): Rule {
   const match: Fields = {}
   let comment: string | undefined

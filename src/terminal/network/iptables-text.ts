@@ -2,7 +2,7 @@ import type { Chains, Rule, Tables, Target } from "../../net/netfilter.ts"
 
 export const version = "v1.8.11 (nf_tables)"
 
-/** The tables that are here, in the order in which iptables-save prints them, and netfilter's own chains in each. */
+/** The simulated tables, in the order in which iptables-save prints them, with their built-in chains. */
 export const builtin: Readonly<Record<TableName, readonly string[]>> = {
   mangle: ["PREROUTING", "INPUT", "FORWARD", "OUTPUT", "POSTROUTING"],
   filter: ["INPUT", "FORWARD", "OUTPUT"],
@@ -15,7 +15,7 @@ export const isTable = (name: string): name is TableName => Object.hasOwn(builti
 
 export const chainsIn = (tables: Tables, table: TableName): Chains => tables[table] ?? {}
 
-/** The chains of a table that are not netfilter's own, in their order. */
+/** A table's user-defined chains, sorted by name. */
 export const ownChains = (chains: Chains, table: TableName): readonly string[] =>
   Object.keys(chains)
     .filter((name) => !builtin[table].includes(name))
@@ -24,14 +24,14 @@ export const ownChains = (chains: Chains, table: TableName): readonly string[] =
 export const policyOf = ({ policies }: Tables, table: TableName, chain: string): string =>
   table === "filter" && policies?.[chain] === "drop" ? "DROP" : "ACCEPT"
 
-/** Linux keeps a chance as a number of 31 bits. */
+/** Linux stores a probability as a 31-bit number. */
 const chance = (probability: number): string => (Math.round(probability * 2 ** 31) / 2 ** 31).toFixed(11)
 
 const quoted = (text: string): string => `"${text.replaceAll(/["\\]/g, String.raw`\$&`)}"`
 
 const withSize = (address: string): string => (address.includes("/") ? address : `${address}/32`)
 
-/** A rule as iptables-save writes it behind the name of its chain. The order of what it asks is that in which kube-proxy gives it. */
+/** Formats a rule as iptables-save does after the chain name. Matches are in the order that kube-proxy uses. */
 export function ruleText({ match, target, comment, remember }: Rule): string {
   const { state, recent, probability, marked, destinationLocal, sourceLocal, port, protocol } = match
   const states = state === undefined ? "" : `-m conntrack --ctstate ${state}`
@@ -76,7 +76,7 @@ function targetText(target: Target): string {
   }
 }
 
-/** Ports by the names in /etc/services that iptables prints. */
+/** The port names from /etc/services that iptables prints. */
 const services: Readonly<Record<number, string>> = { 53: "domain", 80: "http", 443: "https", 8080: "http-alt" }
 
 /** A rule as `iptables -L` prints it. */
@@ -119,7 +119,7 @@ const rowEnds: Readonly<Partial<Record<Target["type"], (target: Target) => strin
   reject: () => "reject-with icmp-port-unreachable",
 }
 
-/** A chain's first lines and its rules, as `iptables -L` prints them. */
+/** A chain's header and rules, as `iptables -L` prints them. */
 export function chainRows(
   tables: Tables,
   table: TableName,
@@ -138,7 +138,7 @@ export function chainRows(
   return [`Chain ${chain} (${head})`, columns, ...rows].map((line) => `${line}\n`).join("")
 }
 
-/** What iptables-save prints of a table. Packets are not counted. */
+/** Formats a table as iptables-save does. Packets are not counted. */
 export function tableText(tables: Tables, table: TableName): string {
   const chains = chainsIn(tables, table)
   const own = ownChains(chains, table)

@@ -24,7 +24,10 @@ const refuse = (message: string, code = 2): Done =>
 const noChain = done(1, "", "iptables: No chain/target/match by that name.\n")
 const badRule = done(1, "", "iptables: Bad rule (does a matching rule exist in that chain?).\n")
 
-/** Shows and changes the rules of the machine's netfilter. Those of nat are asked about the first packet of a connection, those of filter about each. */
+/**
+ * Shows and changes the machine's netfilter rules. The nat table applies to the first packet of a connection, and the
+ * filter table to every packet.
+ */
 export const iptables: TerminalCommand = (args, here) => {
   const words = [...args]
   const taken = (...names: readonly string[]): boolean => {
@@ -166,7 +169,7 @@ function changed({ context }: Here, { table, command, chain, rest }: Change): Do
   }
 }
 
-/** Chains that are empty, and to which nothing leads; all or none. */
+/** Deletes chains. If any of them has rules or is the target of a jump, none is deleted. */
 function removed(chains: Chains, table: TableName, chain: string | undefined, put: (next: Chains) => Done): Done {
   const names = chain === undefined ? ownChains(chains, table) : [chain]
   if (chain !== undefined && (!Object.hasOwn(chains, chain) || builtin[table].includes(chain))) return noChain

@@ -3,10 +3,10 @@ import { complain } from "../asks.ts"
 import type { ProgramArgs } from "../machine.ts"
 import { addressOf, type Exchanged, type NetworkRun } from "./asks.ts"
 
-/** Ports by the names in /etc/services. */
+/** Port names from /etc/services. */
 const services: Readonly<Record<string, string>> = { 53: "domain", 80: "http", 443: "https", 8080: "http-alt" }
 
-/** Whether anybody listens on a port: `nc -z`. What else netcat does is refused. */
+/** `nc -z` checks whether a port is open. Netcat's other modes are rejected. */
 export function* nc({ argv }: ProgramArgs): NetworkRun<number> {
   const rest: string[] = []
   let [letters, wait] = ["", "130"]

@@ -3,7 +3,7 @@ import { complain, print } from "../asks.ts"
 import type { ProgramArgs } from "../machine.ts"
 import { resolve, type NetworkRun } from "./asks.ts"
 
-/** Asks a name server for the addresses of a name, in the words of BIND's tool. */
+/** Looks up a name's addresses. The output follows BIND's nslookup. */
 export function* nslookup({ argv }: ProgramArgs): NetworkRun<number> {
   const [host, server] = argv
   const flag = argv.find((word) => word.startsWith("-"))

@@ -3,7 +3,9 @@ import { complain, print } from "../asks.ts"
 import type { ProgramArgs } from "../machine.ts"
 import { addressOf, type NetworkRun } from "./asks.ts"
 
-/** Asks once a second whether anybody has an address, so often as -c says. A Service's address has nobody: its rules are for its ports. */
+/**
+ * Pings an address once a second, -c times. A Service's address does not reply, because its rules match only its ports.
+ */
 export function* ping({ argv }: ProgramArgs): NetworkRun<number> {
   let [count, wait, host] = [Infinity, 10, ""]
   for (let i = 0; i < argv.length; i++) {

@@ -21,7 +21,7 @@ export type SshEdited = { readonly type: "edited"; readonly text: string | null 
 const sshFailed = 255
 /** Time for the server to start listening. */
 const activationDelay = millis(20)
-/** Host keys are not simulated, so these settings hold as they are. */
+/** Host keys are not simulated, so these settings already apply. */
 const knownSettings = /^(StrictHostKeyChecking|UserKnownHostsFile|LogLevel|BatchMode)[= ]/i
 
 /** Logs in to a machine of the cluster as root, over the simulated network. */

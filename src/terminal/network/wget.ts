@@ -34,7 +34,7 @@ const spec: OptionSpec = {
 
 const attemptsMax = 20
 
-/** What differs between the two programs. Neither shows its progress bar. */
+/** The differences between GNU and BusyBox wget. Neither shows its progress bar. */
 interface Flavour {
   readonly agent: string
   /** Whether -q also hides errors. */

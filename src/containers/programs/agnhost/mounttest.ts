@@ -11,7 +11,7 @@ const retrySeconds = 2
 /** The magic number of ext4, which statfs reports. */
 const ext4 = 0xef53
 
-/** What a check prints; failures start with "error". */
+/** Each check's output. Failures start with "error". */
 type Check = (files: FileSystem, path: string, invocation: Invocation) => string
 
 const content: Check = (files, path) => {

@@ -13,7 +13,7 @@ function sourceIn(body: string): string {
   }
 }
 
-/** The memory lists each source once for each post. */
+/** The state lists each source once per post. */
 export const nettest: Handler<readonly string[]> = {
   start(server) {
     const port = Number(goFlags(server.config.argv)["port"] ?? 8080)

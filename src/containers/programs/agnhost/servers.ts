@@ -106,7 +106,7 @@ function netexecPage(server: Netexec, request: IncomingHttp, path: string, query
   }
 }
 
-/** Sends the next of the requests that /dial asks for, or reports their results. */
+/** Sends the next request for /dial, or reports the results. */
 function dial(server: Netexec, pending: Dial): void {
   const { request, responses, errors } = pending
   const parameter = (name: string): string => parameterOf(splitTarget(request.path)[1], name)

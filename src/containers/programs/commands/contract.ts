@@ -4,15 +4,15 @@ import type { ProgramArgs } from "../../../terminal/machine.ts"
 import type { Load } from "../../resources/cgroups.ts"
 import type { ProcessConfig } from "../contract.ts"
 
-/** What a command of a container has to do with. */
+/** The environment of a command in a container. */
 export interface Surroundings extends CommonSurroundings {
   readonly process: ProcessConfig
-  /** The name in the Pod's UTS namespace, and how to change it. The latter is absent on the host's network. */
+  /** The host name in the Pod's UTS namespace, and its setter. The setter is absent on the host's network. */
   readonly hostName: string
   readonly setHostName?: (name: string) => void
 }
 
-/** Asks a server for a page, at most for so long, which is written to a file; `path` is empty where only the port is knocked at. */
+/** An HTTP GET with an optional timeout, whose body is written to `into`. An empty `path` only opens a connection. */
 export interface Get {
   readonly type: "get"
   readonly client: "curl" | "nc"
@@ -21,44 +21,47 @@ export interface Get {
   readonly port: number
   readonly path: string
   readonly into: string
-  /** What nc sends that is not an HTTP request. */
+  /** The data that nc sends, if it is not an HTTP request. */
   readonly sends?: TextDatagram | ProtocolRequest
   readonly hostHeader?: string
   readonly limitMicros?: number
-  /** What is said after the page, with `%{http_code}` for its status. */
+  /** Printed after the body, with `%{http_code}` replaced by the status. */
   readonly suffix?: string
-  /** Whether an error status is a failure that prints no page; for nc, whether it tells of refusals. */
+  /**
+   * Whether an error status fails the command without printing the body. For nc, whether it reports refused
+   * connections.
+   */
   readonly fail?: boolean
 }
 
-/** Asks once whether anybody has an address. */
+/** Sends one ICMP echo request. */
 export interface Ping {
   readonly type: "ping"
   readonly host: string
-  /** What is known from the times before; nothing at first. */
+  /** The results of earlier pings. Undefined for the first. */
   readonly before: { readonly address: string; readonly sent: number; readonly micros: readonly number[] } | undefined
   readonly count: number
   readonly patienceMicros: number
 }
 
-/** Waits for one connection to a port, says what comes on it, and answers with that text. */
+/** Accepts one connection on a port, prints what it receives, and responds with `text`. */
 export interface Listen {
   readonly type: "listen"
   readonly port: number
   readonly text: string
 }
 
-/** Prints `output` and keeps threads busy or holds memory: for ever, or until it goes on as another command. */
+/** Prints `output` and then uses CPU or memory, indefinitely or until `until` continues with another command. */
 export interface StartLoad {
   readonly type: "load"
   readonly load: Load
   readonly output: string
-  /** What it prints before it exits, if the node has too few process IDs for it. */
+  /** Printed before it exits if the node has too few process IDs for it. */
   readonly forkError?: string
   readonly until?: { readonly micros: number; readonly argv: readonly string[] }
 }
 
-/** What a command of a container does: what any may do, or it asks a server, an address, or a name server, or is one itself. */
+/** The result of a container command: one of the common results, or a network operation or load to start. */
 export type Done =
   | Common
   | Get

@@ -9,7 +9,7 @@ import { isListed } from "../tools/listed.ts"
 import { hasDash, lacks, type Userland } from "../userland.ts"
 import type { ShellOption } from "../../../shell/state.ts"
 
-/** What a small container image brings as commands. */
+/** The commands in a minimal container image. */
 const commands: Readonly<Record<string, Command>> = {
   ...commonCommands,
   ...systemCommands,
@@ -21,15 +21,15 @@ const commands: Readonly<Record<string, Command>> = {
 
 const baseName = (path: string): string => path.slice(path.lastIndexOf("/") + 1)
 
-/** Where commands are; by itself a name is looked for in PATH. */
+/** Matches a path in a standard bin directory, or a bare name, which is looked up in PATH. */
 const places = /^(\/(usr\/(local\/)?)?s?bin\/)?[^/]+$/
 
-/** Whether the file is one that can be executed. */
+/** Whether the path names a built-in command. */
 export const isCommand = (file: string): boolean => places.test(file) && Object.hasOwn(commands, baseName(file))
 
 const searched: readonly string[] = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"]
 
-/** The text of a script that is a file: by its path, or in the usual places. */
+/** The contents of a script file, found by path or in the standard bin directories. */
 const scriptAt = (file: string, files: Surroundings["files"]): string | undefined =>
   (file.includes("/") ? [file] : searched.map((place) => `${place}/${file}`))
     .map((path) => files.read(path))
@@ -42,7 +42,7 @@ function commandAt(file: string, image: Userland): Command | undefined {
   return places.test(file) && image.extra?.includes(name) ? extraCommands[name] : undefined
 }
 
-/** Whether there is something that can be executed under that name. `pwd` is a shell's own, too. */
+/** Whether a command or script of that name exists. `pwd` is also a shell builtin. */
 export const canRun = ([file = ""]: readonly string[], files: Surroundings["files"], image: Userland): boolean =>
   file === "pwd" || commandAt(file, image) !== undefined || scriptAt(file, files) !== undefined
 

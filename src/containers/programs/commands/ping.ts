@@ -3,10 +3,13 @@ import { failed, valuesOf } from "../../../shell/commands/contract.ts"
 import type { Command, Ping } from "./contract.ts"
 import { mayPing } from "./capabilities.ts"
 
-/** So long an answer is waited for, if no -W says otherwise. */
+/** The default timeout for a reply, which -W overrides. */
 const patienceSeconds = 10
 
-/** Asks once a second whether anybody has an address; begun again by {@link argvOf} for each time, with what it knows as its last word. */
+/**
+ * Pings an address once a second. {@link argvOf} restarts the command for each ping, with the results so far as its
+ * last argument.
+ */
 export const ping: Command = (args, { process }) => {
   const {
     flags,
@@ -27,7 +30,7 @@ export const ping: Command = (args, { process }) => {
   return { type: "ping", host, count, patienceMicros: Math.round(seconds(Math.min(patience, 3_600))), before }
 }
 
-/** The same once more, with what is known by now. */
+/** The arguments for the next ping, including the results so far. */
 export function argvOf(
   { host, count, patienceMicros }: Ping,
   { address, sent, micros }: NonNullable<Ping["before"]>,

@@ -20,7 +20,7 @@ const client =
     args: { argv, ...(argv.some((word) => word.endsWith("@-")) ? { stdin: around.input } : {}) },
   })
 
-/** Asks the name server for a name; with a second word that server. */
+/** Looks up a name. A second argument selects the name server. */
 function nslookup(args: readonly string[]): Done {
   const option = args.find((arg) => arg.startsWith("-") && !/^-(type|q|query)=(a|srv)$/i.test(arg))
   if (option !== undefined) return failed("nslookup", `the option ${option} is not simulated`)
@@ -68,7 +68,7 @@ function nc(args: readonly string[], around: Surroundings): Done {
   }
 }
 
-/** What only some images have. */
+/** Commands that only some images have. */
 export const extraCommands: Readonly<Record<string, Command>> = {
   ...installedCommands,
   curl: client("curl"),
@@ -78,7 +78,7 @@ export const extraCommands: Readonly<Record<string, Command>> = {
   "go-stress": goStress,
 }
 
-/** What else small images have: it is said that it does nothing here. */
+/** Other commands of minimal images, which report that they are not simulated. */
 const unsimulated: readonly string[] = [
   "arp",
   "arping",

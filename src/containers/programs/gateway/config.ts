@@ -1,4 +1,5 @@
-// What the Gateway controller sends to the proxies of one Gateway. Matches and filters have their HTTPRoute form.
+// The configuration that the Gateway controller sends to the proxies of one Gateway. Matches and filters have their
+// HTTPRoute form.
 
 export interface ProxyConfig {
   readonly listeners: readonly ProxyListener[]
@@ -8,7 +9,7 @@ export interface ProxyListener {
   readonly port: number
   /** Empty for any host. */
   readonly hostname: string
-  /** Of an HTTPS listener, in PEM. */
+  /** The certificate of an HTTPS listener, in PEM. */
   readonly certificates?: readonly string[]
   /** Oldest first, which breaks ties. */
   readonly routes: readonly ProxyRoute[]
@@ -87,12 +88,15 @@ export interface Filter {
   readonly urlRewrite?: { readonly hostname?: string; readonly path?: PathModifier }
 }
 
-/** A proxy asks with `GET /config?gateway=NAMESPACE/NAME&version=V`, and the controller waits up to `holdSeconds` for a change. */
+/**
+ * A proxy polls with `GET /config?gateway=NAMESPACE/NAME&version=V`, and the controller waits up to `holdSeconds` for a
+ * change.
+ */
 export const configApi = { port: 18_000, holdSeconds: 50 } as const
 
 /** The proxy's readiness endpoint. */
 export const proxyHealthPort = 19_003
 
-/** Whether a hostname of a listener or route covers a host. A wildcard stands for one or more labels. */
+/** Whether a hostname of a listener or route covers a host. A wildcard matches one or more labels. */
 export const coversHost = (hostname: string, host: string): boolean =>
   hostname === "" || hostname === host || (hostname.startsWith("*.") && host.endsWith(hostname.slice(1)))

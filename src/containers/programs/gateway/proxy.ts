@@ -18,7 +18,7 @@ interface Memory {
   readonly terminating: boolean
 }
 
-/** A request that is being answered, with what its response and log line need. */
+/** A request in flight, with the data needed for its response and log line. */
 interface Proxied {
   readonly type: "proxied"
   readonly request: IncomingHttp

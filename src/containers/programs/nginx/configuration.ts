@@ -1,4 +1,4 @@
-// What nginx's directives mean: virtual servers, locations and upstreams.
+// Interprets nginx's directives as virtual servers, locations and upstreams.
 import { parseDuration } from "../../../base/duration.ts"
 import { memoised } from "../../../base/memo.ts"
 import { seconds } from "../../../base/time.ts"

@@ -33,7 +33,7 @@ type Pending =
       readonly type: "proxy"
       readonly request: IncomingHttp
       readonly routed: Proxied
-      /** The server that was asked, then those to try if it fails. */
+      /** The server being tried, followed by the fallbacks. */
       readonly peers: readonly Peer[]
     }
 

@@ -88,7 +88,9 @@ export function readDirectives(
   return { directives: read(mainFile, ""), paths }
 }
 
-/** The files that a path means, which may have one "*" in its last part and is relative to the main file. */
+/**
+ * The files that an include path matches. It may have one "*" in its last component, and is relative to the main file.
+ */
 function matching(files: FileSystem, mainFile: string, pattern: string): readonly string[] {
   const path = pattern.startsWith("/") ? pattern : mainFile.replace(/[^/]*$/, () => pattern)
   const [, directory, prefix = "", suffix = ""] = /^(.*)\/([^/*]*)\*([^/*]*)$/.exec(path) ?? []

@@ -67,7 +67,7 @@ function* session(connection: Connection, tty: boolean, format: (reply: RedisRep
   }
 }
 
-/** Undefined if no Redis server answered, after saying why. */
+/** Prints an error and returns undefined if no Redis server responded. */
 function* send({ host, port, ...session }: Connection, words: readonly string[]): Running<RedisReply | undefined> {
   const message: RedisRequest = { words, ...session }
   const result = yield* call({ host, port, request: { type: "container/request", protocol: "redis", message } })

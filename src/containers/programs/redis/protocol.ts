@@ -1,4 +1,4 @@
-// What redis-cli and the server exchange, and the quoting that both use.
+// The messages between redis-cli and the server, and the quoting that both use.
 
 export type RedisRequest = {
   readonly words: readonly string[]

@@ -20,7 +20,7 @@ interface Memory {
   readonly savedAt: number
   /** The replicas that wait for the next change, by address. */
   readonly replicas: Readonly<Record<string, IncomingProtocol>>
-  /** Of a replica: whether its last exchange with the master succeeded. */
+  /** For a replica: whether its last exchange with the master succeeded. */
   readonly linked?: boolean
   /** Whether it has logged that it cannot reach the master. */
   readonly failing?: boolean
@@ -95,7 +95,7 @@ const isClustered = (settings: Settings): boolean => settings["cluster-enabled"]
 
 const digestOf = ({ rows }: Memory): string => String(hashValue(rows))
 
-/** A replica without a link asks for the keys whatever they are, so that it learns at once that the link is up. */
+/** A replica without a link requests the keys unconditionally, so that it detects at once that the link is up. */
 const sync = (server: Redis): void =>
   server.call(syncCall(server.memory.settings, server.memory.linked ? digestOf(server.memory) : "?"), "sync")
 
@@ -153,7 +153,7 @@ function snapshot(server: Redis): boolean {
   return problem === undefined
 }
 
-/** Keeps changed data: in the append-only file at once, and in a snapshot at the next save point. */
+/** Persists changed data: to the append-only file at once, and to a snapshot at the next save point. */
 function commit(server: Redis, rows: readonly Row[]): RedisReply | undefined {
   const { settings, savedAt } = server.memory
   const problem = isAppending(settings) ? server.files.write(appendFile(settings), JSON.stringify(rows)) : undefined
@@ -189,7 +189,7 @@ function execute(server: Redis, { words, database, password }: RedisRequest): Re
   return (command.writes && whyOutOfMemory(server.memory, name)) || onKeys(server, command, words, database)
 }
 
-/** An estimate: what an empty server uses, and each key with its overhead. */
+/** An estimate: an empty server's usage, plus each key with its overhead. */
 const usedBytes = (rows: readonly Row[]): number =>
   rows.reduce(
     (sum, [, key, { items }]) => sum + keyOverheadBytes + key.length + items.join("").length,

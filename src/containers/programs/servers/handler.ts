@@ -1,4 +1,5 @@
-// What a server program implements. The process around it (../web-server.ts) runs execs, counts CPU and applies faults.
+// The interface that a server program implements. Its host process (../web-server.ts) runs execs, counts CPU and
+// applies faults.
 import type { Micros } from "../../../base/time.ts"
 import type { TlsReply, WebRequest, WebResponse } from "../../../net/web.ts"
 import type { FileSystem } from "../../files/filesystem.ts"
@@ -21,7 +22,7 @@ export interface Server<Memory, Tag = never> {
   /** Assign a new value to change it. Unset until `start` assigns it. */
   memory: Memory
   log(text: string): void
-  /** Logs the last words and ends the process. */
+  /** Logs a final message and exits. */
   exit(code: number, text?: string): void
   /** Returns the first port that is in use or not permitted, if any. */
   listen(ports: readonly number[]): number | undefined
@@ -43,7 +44,7 @@ export interface Handler<Memory, Tag = never> {
   start(server: Server<Memory, Tag>): void
   /** Whether the connection is accepted; all are by default. */
   accepts?(server: Server<Memory, Tag>, request: Incoming): boolean
-  /** Its part in a TLS handshake. */
+  /** Its side of a TLS handshake. */
   handshake?(server: Server<Memory, Tag>, port: number, serverName: string): NonNullable<TlsReply["tls"]>
   http?(server: Server<Memory, Tag>, request: IncomingHttp): void
   /** The reply to a UDP datagram, if there is one. `client` is an address and port. */
@@ -95,7 +96,7 @@ export const headersOf = (request: IncomingHttp, ownAddress: string): Readonly<R
   ...request.headers,
 })
 
-/** What a Go program prints when it cannot bind a port. */
+/** The error that a Go program prints when it cannot bind a port. */
 export const goListenError = ({ security }: Pick<ProcessConfig, "security">, port: number): string =>
   `listen tcp :${port}: bind: ${bindError(security, port).toLowerCase()}\n`
 

@@ -1,4 +1,4 @@
-// HAProxy needs its configuration file and listens where that says. It forwards nothing.
+// HAProxy requires its configuration file, and listens on the ports that it lists. It forwards nothing.
 import { goFlags } from "../tools/options.ts"
 import { http, type Handler } from "./handler.ts"
 import { bindError } from "../../security.ts"

@@ -18,7 +18,7 @@ export interface HandlerState {
   started: boolean
   memory: unknown
   ports: readonly number[]
-  /** Calls under way. They take their numbers from the runs, which use the same network code. */
+  /** Calls in flight. They take their numbers from the runs, which use the same network code. */
   readonly calls: Table<number, { readonly tag: unknown; readonly request: Request }>
 }
 

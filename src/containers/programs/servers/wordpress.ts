@@ -1,4 +1,4 @@
-// WordPress, as far as connecting to its database.
+// WordPress, simulated only as far as connecting to its database.
 import { seconds } from "../../../base/time.ts"
 import { replyIn } from "../calls.ts"
 import type { SqlReply, SqlRequest } from "../sql/storage.ts"

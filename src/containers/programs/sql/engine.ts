@@ -17,7 +17,7 @@ type SqlTable = Constraints & {
   readonly columns: readonly string[]
   /** Each column as CREATE TABLE defined it. */
   readonly definitions: readonly string[]
-  /** The column that numbers itself, and its last value. */
+  /** The auto-increment column, and its last value. */
   readonly serial: string | null
   readonly lastSerial: number
   readonly rows: readonly (readonly Value[])[]

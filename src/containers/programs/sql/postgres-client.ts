@@ -98,7 +98,7 @@ export const pgIsReady: Tool = function* (invocation) {
   return isReady ? 0 : 2
 }
 
-/** Logs in, asking for a password if the server wants one. Undefined after a connection error. */
+/** Logs in, prompting for a password if the server requires one. Undefined after a connection error. */
 function* connect(given: Login, mayPrompt: boolean): Running<Login | undefined> {
   const sent = yield* send(given, "")
   const reply = "reply" in sent ? sent.reply : { denied: sent.unreachable }

@@ -1,4 +1,4 @@
-// What MySQL and PostgreSQL share: a data directory with accounts and databases, kept as one JSON file.
+// Storage shared by MySQL and PostgreSQL: a data directory with accounts and databases, kept as one JSON file.
 import { formatTime, type Instant } from "../../../base/instant.ts"
 import { parseData } from "../servers/data-directory.ts"
 import type { Server } from "../servers/handler.ts"

@@ -38,7 +38,7 @@ export function runTool(place: Place): Ended | undefined {
   return undefined
 }
 
-/** A tool's call has ended. */
+/** Resumes a tool with the result of its call. */
 export function resumeTool(runs: Runs, context: Context, number: number, result: CallResult): void {
   const waits = runs.active.get(number)?.waits
   if (waits?.type !== "command") return

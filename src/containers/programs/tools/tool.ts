@@ -67,7 +67,7 @@ export function* processes(): Running<readonly Process[]> {
   return (yield { type: "processes" }) as readonly Process[]
 }
 
-/** Asks a name server, by default the Pod's. Undefined if none answers. */
+/** Queries a name server, by default the Pod's. Undefined if none responds. */
 export function* lookUp(host: string, server: string | undefined, record?: "SRV"): Running<DnsReply | undefined> {
   const result = (yield {
     type: "resolve",

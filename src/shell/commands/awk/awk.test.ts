@@ -9,7 +9,7 @@ function run(...args: readonly string[]): string {
   return said.type === "done" ? said.output + said.errors + (said.code === 0 ? "" : `exit ${said.code}`) : ""
 }
 
-// What mawk prints.
+// The expected output is from mawk.
 test.each([
   [["{print $1}"], "NAME\nweb-1\nweb-2\ndb-0\n"],
   [["NR>1 {print $1, $3}"], "web-1 Running\nweb-2 Pending\ndb-0 Running\n"],
@@ -24,13 +24,13 @@ test.each([
   expect(run(...args)).toBe(said)
 })
 
-test("what is not here says so", () => {
+test("reports the features that are not simulated", () => {
   expect(run('{print $1 > "names"}')).toMatch(/^awk: redirecting output is not simulated/)
   expect(run("{getline}")).toMatch(/^awk: getline is not simulated/)
   expect(run("BEGIN {while (1) n++}")).toMatch(/^awk: a computation this long is not simulated/)
 })
 
-test("a long line that is printed over and over makes no text without end", () => {
+test("limits its output when a long line is printed repeatedly", () => {
   const said = atOnce("awk", awk)([`{print ${"$0, ".repeat(200)}$0}`], { input: `${"x".repeat(900_000)}\n` } as never)
   expect(said.type === "done" && said.output.length).toBeLessThan(1_000_000)
 })

@@ -6,7 +6,7 @@ import { AwkError, type Expression, type Rule, type Statement } from "./parse.ts
 /** Null is a variable that was never set. */
 type Value = string | number | null
 
-/** What a program keeps between lines, as plain data. An array's elements are named "array[key". */
+/** The state that a program keeps between lines, as plain data. An array's elements are named "array[key". */
 export type Variables = readonly (readonly [name: string, value: Value])[]
 
 type Jump = "next" | "exit" | "break" | "continue" | undefined
@@ -173,7 +173,7 @@ export class Interpreter {
     }
   }
 
-  /** What decides itself whether, or as what, its operands are evaluated. */
+  /** Operations that control whether and how their operands are evaluated. */
   #apply(operator: string, args: readonly Expression[]): Value {
     const [first = record, second = record, third] = args
     const holds = (expression: Expression): boolean => isTrue(this.#value(expression))

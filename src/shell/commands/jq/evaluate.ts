@@ -231,7 +231,7 @@ function* binary(
       for (const a of run(left, plain)) yield { value: operate(operator, a.value, b.value) }
 }
 
-/** The whole with each target replaced, or deleted where `change` gives nothing. */
+/** The input with each target replaced, or deleted if `change` produces no output. */
 function updated(targets: Items, whole: Json, change: (old: Json) => Json | undefined): Item {
   let value = whole
   const deleted: (readonly Json[])[] = []
