@@ -33,7 +33,7 @@ const evictionMax = minutes(2)
 /** --scale-down-delay-after-failure */
 const delayAfterFailure = minutes(3)
 
-/** What the image reads from its flags. */
+/** The settings that the image reads from its flags. */
 interface Settings {
   readonly unneededMicros: Micros
   readonly delayAfterAddMicros: Micros
@@ -87,7 +87,7 @@ const podEvent = (pod: Pod, reason: string, message: string): Told =>
 const instancePath = (group: NodeGroup, instance: string): string =>
   `${cloudPath(nodeGroupCollection, group.name)}/${instance}`
 
-/** The next scan sees what came of it. */
+/** The next scan sees the result. */
 const changeInstance = (method: "PUT" | "DELETE", group: NodeGroup, instance: string): Write => {
   const { keep: _, ...write } = callCloud(key, method, instancePath(group, instance))
   return write

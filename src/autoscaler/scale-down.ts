@@ -14,7 +14,7 @@ const annotations = {
 /** --scale-down-utilization-threshold */
 const utilizationThreshold = 0.5
 
-/** The Pods that must leave before a node is removed. */
+/** The Pods that must be evicted before a node is removed. */
 export const podsToMove = (node: string, view: View): readonly Pod[] =>
   view.by<Pod>("pods", "node", node).filter((pod) => !belongsToNode(pod) && !isFinished(pod))
 

@@ -13,11 +13,11 @@ export interface ScaleUp {
   readonly launches: readonly { readonly group: NodeGroup; readonly instance: string }[]
   /** The Pods that the new nodes are for. */
   readonly helped: readonly Pod[]
-  /** The Pods that no new node would help, with the groups' objections. */
+  /** The Pods that no new node would help, with each node group's rejection. */
   readonly unhelped: readonly { readonly pod: Pod; readonly reasons: string }[]
 }
 
-/** Only the scheduler's verdict counts, never the load of the nodes. */
+/** Only the scheduler's Unschedulable condition counts, never the load on the nodes. */
 export const isUnschedulable = (pod: Pod): boolean =>
   !pod.spec.nodeName &&
   !pod.status?.nominatedNodeName &&
@@ -25,7 +25,7 @@ export const isUnschedulable = (pod: Pod): boolean =>
   !belongsToNode(pod) &&
   pod.status?.conditions?.some(({ type, reason }) => type === "PodScheduled" && reason === "Unschedulable") === true
 
-/** Whether an instance has been launched and its Node does not take Pods yet. */
+/** Whether an instance has been launched but its Node is not schedulable yet. */
 export function isUpcoming(instance: string, view: View): boolean {
   const node = view.get<Node>("nodes", instance)
   if (!node) return true

@@ -9,7 +9,7 @@ import { reject, type Rejection } from "../scheduler/framework.ts"
 import type { NodeInfo } from "../scheduler/node-info.ts"
 import { defaultProfile } from "../scheduler/profile.ts"
 
-/** What the scheduler's filters and the rules for scaling down read. */
+/** The objects that the scheduler's filters and the scale-down rules read. */
 export const watched: readonly Source[] = [
   "nodes",
   "pods",
@@ -62,13 +62,13 @@ export class Simulation {
         this.place({ ...pod, metadata: { ...pod.metadata, uid: `${pod.metadata.uid}/${name}` } }, name)
   }
 
-  /** The first node that takes the Pod. */
+  /** The first node on which the Pod fits. */
   findNode(pod: Pod): string | undefined {
     const rejectionOn = this.#filter(pod)
     return this.#cluster.infos.values().find((info) => info.node && !rejectionOn(info))?.name
   }
 
-  /** Why that node does not take the Pod; undefined if it does. */
+  /** Why the Pod does not fit on that node; undefined if it does. */
   rejection(pod: Pod, node: string): Rejection | undefined {
     return this.#filter(pod)(this.node(node) as NodeInfo)
   }

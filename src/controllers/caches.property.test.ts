@@ -60,7 +60,7 @@ function take(desk: Desk, change: typeof step extends fc.Arbitrary<infer T> ? T 
   else desk.put("endpointSlices", { ...slice, metadata: { ...slice.metadata, name: `${slice.metadata.name}-copy` } })
 }
 
-/** Caches are keyed by objects, so copies of the objects meet empty caches. */
+/** Caches are keyed by object identity, so copies of the objects start with empty caches. */
 function copyOf(desk: Desk, controller: typeof endpoints): Desk {
   const copy = new Desk(controller)
   for (const [source, objects] of Object.entries(desk.objects))

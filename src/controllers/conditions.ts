@@ -1,4 +1,4 @@
-/** What conditions of every kind have. */
+/** The fields common to conditions of every kind. */
 export interface Condition {
   readonly type: string
   readonly status: string
@@ -15,7 +15,7 @@ export const withoutCondition = <C extends Condition>(
   type: string,
 ): readonly C[] => (conditions ?? []).filter((each) => each.type !== type)
 
-/** Sets a condition; one that says the same stays as it is. */
+/** Sets a condition. An existing one with the same status and reason is kept unchanged. */
 export function withCondition<C extends Condition>(conditions: readonly C[] | undefined, next: C): readonly C[] {
   const current = conditionIn(conditions, next.type)
   if (current?.status === next.status && current.reason === next.reason) return conditions ?? []

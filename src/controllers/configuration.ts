@@ -1,4 +1,4 @@
-// What kube-controller-manager reads when it starts.
+// Loads kube-controller-manager's configuration at startup.
 import { goQuote } from "../api/go-text.ts"
 import { readKey } from "../api/x509/pki.ts"
 import { parseCidr } from "../base/cidr.ts"

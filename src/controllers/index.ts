@@ -34,7 +34,7 @@ import { volumeExpander } from "./volumes/expand.ts"
 import { volumeBinder } from "./volumes/binder.ts"
 import { claimProtection, volumeProtection } from "./volumes/protection.ts"
 
-/** Every controller there is. */
+/** All controllers of kube-controller-manager. */
 export const controllers: readonly Controller[] = [
   nodeLifecycle,
   nodeIpam,

@@ -1,4 +1,4 @@
-// What kube-controller-manager 1.36 accepts, whether or not it is simulated.
+// The flags that kube-controller-manager 1.36 accepts, whether or not they are simulated.
 import { flagTable } from "../config/flags.ts"
 
 export const knownFlags = flagTable({

@@ -10,8 +10,8 @@ import { serviceAccount } from "./service-account.ts"
 const named = (world: Workloads, kind: string): string[] =>
   world.all(kind).map((object) => keyOf(object as unknown as ApiObject))
 
-describe("what every namespace has", () => {
-  it("is there soon after the namespace, and comes back when somebody deletes it", () => {
+describe("the default ServiceAccount and the root CA ConfigMap", () => {
+  it("are created soon after their namespace, and recreated when deleted", () => {
     const world = new Workloads()
     expect(named(world, "ServiceAccount")).toEqual([
       "default/default",
@@ -29,13 +29,13 @@ describe("what every namespace has", () => {
     expect(named(world, "ConfigMap")).toContain("shop/kube-root-ca.crt")
   })
 
-  it("is put right where somebody changed it", () => {
+  it("restore a modified CA certificate", () => {
     const world = new Workloads()
     world.patch("/api/v1/namespaces/default/configmaps/kube-root-ca.crt", { data: { "ca.crt": "forged" } })
     expect(JSON.stringify(world.object("configmaps/default/kube-root-ca.crt"))).not.toContain("forged")
   })
 
-  it("is not made in a namespace that goes, but for the root certificate: it is made anew when it was deleted, and refused", () => {
+  it("are not created in a terminating namespace, although the root CA publisher tries after a deletion", () => {
     const going = { apiVersion: "v1", kind: "Namespace", metadata: { name: "old" }, status: { phase: "Terminating" } }
     const wakesAt = (controller: Controller): readonly (readonly string[])[] => {
       const desk = new Desk(controller)
@@ -78,7 +78,7 @@ describeTable("garbage-collection", (cases) => {
         const plan = desk.look(key)
         return plan.type === "write" ? plan.writes : []
       })
-      // The table's controller manages two; ours the one that clusters have.
+      // Upstream's test manages two ServiceAccounts. This controller manages only `default`, as in real clusters.
       const expected = field<string[] | undefined>("ExpectCreatedServiceAccounts") ?? []
       expect(made.map(({ body }) => (body as unknown as ApiObject).metadata.name)).toEqual(
         expected.filter((name) => name === "default"),

@@ -7,7 +7,7 @@ interface Namespace extends ApiObject {
   status?: { phase?: string }
 }
 
-/** What every namespace has. */
+/** An object that must exist in every namespace. */
 interface Provided {
   readonly controller: string
   readonly account: string
@@ -15,9 +15,9 @@ interface Provided {
   readonly object: JsonObject & { readonly metadata: JsonObject & { readonly name: string } }
   /** More fields of the object, which depend on the configuration. */
   readonly fields?: (view: View) => JsonObject
-  /** The field that is put right where somebody changed it. */
+  /** The field that is restored if it is modified. */
   readonly keeps?: string
-  /** Whether it makes its object anew while the namespace is emptied, and is refused. */
+  /** Whether it tries to recreate its object in a terminating namespace, where the request is refused. */
   readonly triesWhereGoing?: boolean
 }
 
@@ -25,8 +25,8 @@ const isGoing = ({ status, metadata }: Namespace): boolean =>
   status?.phase === "Terminating" || metadata.deletionTimestamp !== undefined
 
 /**
- * A controller that has one object in every namespace that is not going. Woken by namespaces that come or change, and by its object
- * when somebody deletes or changes it.
+ * A controller that keeps one object in every namespace that is not terminating. Woken by added or changed namespaces,
+ * and by deletions or changes of its object.
  */
 export function provider({
   controller,

@@ -10,7 +10,7 @@ const node = (name: string, podCIDR?: string): object => ({
   ...(podCIDR === undefined ? {} : { spec: { podCIDR, podCIDRs: [podCIDR] } }),
 })
 
-/** The range that the controller gives the Node now; it is written. */
+/** Adds a Node, applies the Pod CIDR that the controller assigns, and returns it. */
 function give(desk: Desk, name: string): string | undefined {
   desk.put("nodes", node(name))
   const body = bodyOf(desk.look(name)) as { spec: { podCIDR: string } } | undefined
@@ -27,8 +27,8 @@ function take(desk: Desk, name: string): readonly string[] {
   return woken
 }
 
-describe("ranges of Pod addresses", () => {
-  it("are given in order, round and round, and not again at once when their Node goes", () => {
+describe("Pod CIDRs", () => {
+  it("are assigned round-robin, and not reused immediately after their Node is deleted", () => {
     const desk = new Desk(nodeIpam)
     desk.begin()
     const given = ["a", "b", "c"].map((name) => give(desk, name))
@@ -39,14 +39,14 @@ describe("ranges of Pod addresses", () => {
     expect(given).toEqual(["10.244.0.0/24", "10.244.1.0/24", "10.244.2.0/24", "10.244.3.0/24", "10.244.1.0/24"])
   })
 
-  it("that Nodes have already are known after a restart, which begins at the first free one", () => {
+  it("of existing Nodes are recovered after a restart, and assignment resumes at the first free one", () => {
     const desk = new Desk(nodeIpam)
     for (const [i, name] of ["a", "b", "d"].entries()) desk.put("nodes", node(name, `10.244.${i === 2 ? 3 : i}.0/24`))
     desk.begin()
     expect([give(desk, "c"), give(desk, "e")]).toEqual(["10.244.2.0/24", "10.244.4.0/24"])
   })
 
-  it("run out, which an Event says, and come free for those that wait", () => {
+  it("can run out, with an Event, and freed ones go to waiting Nodes", () => {
     const desk = new Desk(nodeIpam)
     desk.begin()
     for (let i = 0; i < 256; i++) give(desk, `n${i}`)
@@ -59,7 +59,7 @@ describe("ranges of Pod addresses", () => {
     expect(give(desk, "late")).toBe("10.244.77.0/24")
   })
 
-  it("that another controller gave first stand, and ours is free again", () => {
+  it("assigned by another controller take precedence, and free the one that was reserved", () => {
     const desk = new Desk(nodeIpam)
     desk.begin()
     desk.put("nodes", node("a"))
@@ -79,7 +79,7 @@ describe("ranges of Pod addresses", () => {
   })
 })
 
-/** A row of upstream's sets of ranges. */
+/** A row of upstream's CIDR set tests. */
 interface RangeRow {
   readonly clusterCIDRStr: string
   readonly subnetMaskSize?: number
@@ -92,7 +92,7 @@ interface RangeRow {
 }
 
 describeTable("nodes-taints-eviction", (cases) => {
-  // Here every Node has a /24 of IPv4.
+  // Here every Node gets an IPv4 /24.
   const rows = (name: string) =>
     casesOf(cases, name)
       .map(({ id, value }) => [id, value as unknown as RangeRow] as const)

@@ -9,8 +9,8 @@ const cursor = "@cursor"
 const taken = (index: number): string => `@cidr/${index}`
 
 /**
- * Node IPAM: gives each Node a range of Pod addresses, the next free one behind the last that was given, round and round; so a
- * Node that registers again gets another. Woken by Nodes that come or have no range; one that goes wakes those that wait for a range.
+ * Node IPAM: assigns each Node a Pod CIDR, round-robin from the last one assigned, so a Node that registers again gets
+ * a different one. Woken by Nodes that are new or have no CIDR. A deleted Node wakes those that are waiting for one.
  */
 export const nodeIpam: Controller = {
   name: "node-ipam",
@@ -37,7 +37,7 @@ export const nodeIpam: Controller = {
     const node = view.get<Node>("nodes", key)
     const held = view.memory<number>(key)
     if (!node) return held === undefined ? settled : { ...settled, remember: { [key]: null, [taken(held)]: null } }
-    // Somebody else may have given it another range than ours: then ours is free again.
+    // Another client may have assigned a different CIDR, in which case the reserved one is freed.
     if (node.spec?.podCIDR !== undefined)
       return {
         ...settled,
@@ -70,7 +70,7 @@ export const nodeIpam: Controller = {
   },
 }
 
-/** The cluster's range in blocks of /24, one a node: the first, and how many. */
+/** The cluster CIDR as /24 blocks, one per node: the first block and the count. */
 function rangeOf({ config }: View): { readonly first: number; readonly count: number } {
   const [a = 0, b = 0, c = 0, , prefix = 24] = config.clusterCidr.split(/[./]/).map(Number)
   return { first: (a << 16) | (b << 8) | c, count: 1 << Math.max(0, 24 - prefix) }

@@ -11,7 +11,9 @@ const setOf = (uid: string): object => ({
   spec: { replicas: 0, selector: { matchLabels: { app: "mine" } } },
 })
 
-/** Which of upstream's tests are answered where, and those of controllers that are not here, or of the collector's own graph. */
+/**
+ * The files that cover each upstream test. The rest test other controllers or the garbage collector's internal graph.
+ */
 const answered = {
   here: ["TestGeneratePatchBytesForDelete"],
   "ttl-after-finished.test.ts": ["TestTimeLeft"],
@@ -27,13 +29,13 @@ const answered = {
 const unanswered = { ofOthers: ["TestSyncClusterRole"], ofItsGraph: ["TestGetAlternateOwnerIdentity"] }
 
 describeTable("garbage-collection", (cases) => {
-  test("leaves open what is listed, and nothing else", () => {
+  test("every upstream test is either covered or listed as skipped", () => {
     expect(new Set(cases.map(({ test: name }) => name))).toEqual(
       new Set([...Object.values(answered).flat(), ...Object.values(unanswered).flat()]),
     )
   })
 
-  // Only ReplicaSets' Pods are let go here: they have one manager, and no finalizers of its own.
+  // Only ReplicaSet Pods are released here. They have one controller, which sets no finalizers.
   const rows = casesOf(cases, "TestGeneratePatchBytesForDelete").map(
     ({ id, value }) =>
       [

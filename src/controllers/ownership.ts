@@ -6,13 +6,13 @@ import { incrementalFilter } from "../base/incremental.ts"
 import { derived, memoised } from "../base/memo.ts"
 import { sources, type Source, type View, type Write } from "./runtime/contract.ts"
 
-/** A kind whose objects take others under their management. */
+/** The kind of a controlling owner. */
 export interface Managing {
   readonly apiVersion: string
   readonly kind: string
 }
 
-/** The reference by which an object is managed. */
+/** The controller owner reference to an object. */
 export const managedBy = (
   { apiVersion, kind }: Managing,
   { metadata: { name, uid = "" } }: ApiObject,
@@ -22,10 +22,10 @@ type Selecting = ApiObject & {
   readonly spec?: { readonly selector?: SelectorObject | Readonly<Record<string, string>> }
 }
 
-/** The selector of a workload; one that the server would refuse takes nothing. Its versions share the result. */
+/** A workload's parsed selector. An invalid or empty one matches nothing. Versions of the workload share the result. */
 function selectorOf({ kind, spec }: Selecting): LabelSelector {
   if (!spec?.selector) return nothing
-  // That of a ReplicationController is a plain map.
+  // A ReplicationController's selector is a plain map.
   return kind === "ReplicationController"
     ? parsedLabels(spec.selector as Readonly<Record<string, string>>)
     : parsedSelector(spec.selector)
@@ -40,7 +40,10 @@ const parsedSelector = derived(({ matchLabels, matchExpressions }: SelectorObjec
 })
 const parsedLabels = derived((matchLabels: Readonly<Record<string, string>>) => parsedSelector({ matchLabels }))
 
-/** By selector and owner's uid. Every sync sorts all of an owner's objects, so each version of one is read once. */
+/**
+ * Memoized by selector and owner uid. Every sync filters all of an owner's objects, so each version of an object is
+ * read only once.
+ */
 const filtersOf = derived((selector: LabelSelector) =>
   memoised((uid) => {
     const isManaged = (object: ApiObject): boolean => controllerOf(object)?.uid === uid
@@ -56,23 +59,24 @@ const filtersOf = derived((selector: LabelSelector) =>
 const nothing: LabelSelector = [{ key: "kubernetes.io/nothing", operator: "in", values: [] }]
 
 interface Claim<T> {
-  /** What the owner manages and selects. */
+  /** The objects that the owner controls and selects. */
   readonly mine: readonly T[]
-  /** Writes that take in what is selected and unmanaged, and let go what is no longer selected. */
+  /** The writes that adopt selected orphans and release objects that no longer match. */
   readonly changes: readonly Write[]
 }
 
-/** What is claimed, by which kind. */
+/** The resource to claim, and the owner's kind. */
 interface Claimed<T> {
   readonly source: Source
   readonly of: Managing
-  /** Objects that are left alone: neither taken in nor let go. */
+  /** Objects that are neither adopted nor released. */
   readonly ignore?: (object: T) => boolean
 }
 
 /**
- * Who belongs to an owner: those that it manages and its selector chooses. What it manages but no longer chooses is released, what
- * it chooses and nobody manages is adopted, unless either is going. (Upstream asks the server for the owner once more before it adopts.)
+ * Finds the objects that an owner controls and selects. Objects that no longer match are released and matching orphans
+ * are adopted, unless the owner or the orphan is being deleted. Upstream also re-reads the owner from the API server
+ * before adopting.
  */
 export function claim<T extends ApiObject>(owner: ApiObject, view: View, { source, of, ignore }: Claimed<T>): Claim<T> {
   const { namespace = "", uid = "", deletionTimestamp } = owner.metadata
@@ -100,7 +104,7 @@ export function claim<T extends ApiObject>(owner: ApiObject, view: View, { sourc
   }
 }
 
-/** Keys of the owners of that kind that managed an object before a change, or manage it now. */
+/** The keys of the owners of this kind that controlled an object before a change, or control it now. */
 export function ownersOf(
   source: Source,
   kind: string,
@@ -116,7 +120,7 @@ export function ownersOf(
   return [...new Set(keys)]
 }
 
-/** Keys of the owners of that source that select an object which nobody manages, if that is news: it is new, or its labels or its manager are. */
+/** The keys of the owners that select an orphan, if it is new, was just orphaned or has new labels. */
 export function wantedBy(
   source: Source,
   view: View,

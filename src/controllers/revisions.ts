@@ -7,18 +7,18 @@ import { sources, type Write } from "./runtime/contract.ts"
 import { managedBy, type Managing } from "./ownership.ts"
 import { templateHash } from "./template-hash.ts"
 
-/** A workload whose templates are written down as ControllerRevisions. */
+/** A workload whose templates are stored as ControllerRevisions. */
 type Templated = ApiObject & {
   readonly spec?: { readonly template?: PodTemplate }
   readonly status?: { readonly collisionCount?: number }
 }
 
-/** What takes a workload back to its present template, as a strategic merge patch. */
+/** The strategic merge patch that restores a workload's current template. */
 const dataOf = ({ spec }: Templated): JsonObject => ({
   spec: { template: { ...(spec?.template as unknown as JsonObject), $patch: "replace" } },
 })
 
-/** Revisions that hold the workload's present template, the newest first. */
+/** The revisions with the workload's current template, newest first. */
 export const revisionsOf = <T extends Templated>(
   owner: T,
   revisions: readonly ControllerRevision[],
@@ -29,7 +29,6 @@ export const revisionsOf = <T extends Templated>(
     .toSorted((a, b) => b.revision - a.revision)
 }
 
-/** The template that a revision holds. */
 export function templateIn({ data }: ControllerRevision): PodTemplate {
   const { $patch: _, ...template } = ((data as JsonObject)["spec"] as JsonObject)["template"] as JsonObject
   return template as unknown as PodTemplate
@@ -38,7 +37,9 @@ export function templateIn({ data }: ControllerRevision): PodTemplate {
 export const newest = (revisions: readonly ControllerRevision[]): number =>
   revisions.reduce((most, { revision }) => Math.max(most, revision), 0)
 
-/** Writes the present template down as a new revision, its hash under that label; "collision" where another revision has its name. */
+/**
+ * Creates a revision for the current template, with its hash in `hashLabel`. Returns "collision" if the name is taken.
+ */
 export function snapshot(
   owner: Templated,
   of: Managing,
@@ -72,7 +73,7 @@ export function snapshot(
   }
 }
 
-/** Gives a revision that is taken up again its new number. */
+/** Gives a reused revision a new number. */
 export const renumber = (revision: ControllerRevision, number: number): Write => ({
   method: "PUT",
   path: objectPath(sources.controllerRevisions, revision.metadata.namespace, revision.metadata.name),

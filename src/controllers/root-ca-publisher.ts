@@ -1,7 +1,10 @@
 import { provider } from "./namespace-objects.ts"
 import { rootCertificate } from "./root-certificate.ts"
 
-/** The root CA publisher: what verifies the API server, as ConfigMap `kube-root-ca.crt` in every namespace. */
+/**
+ * The root CA publisher: puts the CA certificate that verifies the API server into the ConfigMap `kube-root-ca.crt` in
+ * every namespace.
+ */
 export const rootCaPublisher = provider({
   controller: "root-ca-certificate-publisher",
   account: "root-ca-cert-publisher",

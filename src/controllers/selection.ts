@@ -47,7 +47,7 @@ export function upstreamName(name: string): string | undefined {
   return found && `${found}-controller`
 }
 
-/** The first word that names the controller decides. If none does, "*" enables it unless it is off by default. */
+/** The first entry that names the controller decides. If none does, "*" enables it unless it is off by default. */
 export function isEnabled(controller: string, selection: readonly string[]): boolean {
   const name = upstreamName(controller) ?? controller
   const word = selection.find((each) => upstreamName(each.replace(/^-/, "")) === name)

@@ -1,6 +1,8 @@
 import { provider } from "./namespace-objects.ts"
 
-/** The service account controller: a ServiceAccount `default` in every namespace, for Pods that name none. */
+/**
+ * The service account controller: creates the ServiceAccount `default` in every namespace, for Pods that specify none.
+ */
 export const serviceAccount = provider({
   controller: "serviceaccount",
   account: "service-account-controller",

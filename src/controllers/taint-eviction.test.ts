@@ -14,7 +14,7 @@ const podOf = (name: string, tolerations: object[]): object => ({
   spec: { containers: [{ name: "web", image: "nginx" }], tolerations },
 })
 
-/** A desk with one Pod on one node. */
+/** A harness with one Pod on one node. */
 function deskOf(taints: object[], tolerations: object[]): Desk {
   const desk = new Desk(taintEviction)
   desk.put("nodes", { apiVersion: "v1", kind: "Node", metadata: { name: "node-1" }, spec: { taints } })
@@ -27,14 +27,14 @@ function deskOf(taints: object[], tolerations: object[]): Desk {
   return desk
 }
 
-describe("a node with a taint against execution", () => {
-  it("loses at once what does not tolerate it: an event, a condition, the deletion", () => {
+describe("a node with a NoExecute taint", () => {
+  it("has intolerant Pods evicted immediately, with an Event, a condition and a deletion", () => {
     const plan = deskOf([taint], []).look("default/a")
     expect(plan.type === "write" && [plan.writes[0]?.method, plan.afterwards?.method]).toEqual(["PATCH", "DELETE"])
     expect(plan.events?.map(({ draft }) => draft.message)).toEqual(["Marking for deletion Pod default/a"])
   })
 
-  it("keeps for their time those that tolerate it for a time, and for ever those that name none", () => {
+  it("keeps tolerating Pods for their tolerationSeconds, or indefinitely without it", () => {
     expect(
       deskOf([taint], [{ key: "maintenance", operator: "Exists", effect: "NoExecute", tolerationSeconds: 300 }]).look(
         "default/a",
@@ -44,7 +44,7 @@ describe("a node with a taint against execution", () => {
     expect(deskOf([{ ...taint, effect: "NoSchedule" }], []).look("default/a").type).toBe("settled")
   })
 
-  it("lets them stay when the taint goes in time, and says so", () => {
+  it("cancels the eviction, with an Event, if the taint is removed in time", () => {
     const desk = deskOf([taint], [{ operator: "Exists", tolerationSeconds: 60 }])
     desk.look("default/a")
     desk.put("nodes", { apiVersion: "v1", kind: "Node", metadata: { name: "node-1" } })
@@ -54,7 +54,7 @@ describe("a node with a taint against execution", () => {
     expect(desk.look("default/a").events).toBeUndefined()
   })
 
-  it("is left by its Pods in a cluster", () => {
+  it("has its Pods evicted in a running cluster", () => {
     const world = new Workloads({ nodes: true, hide: /nodes|csi|events (?!Taint)/ })
     world.create("/api/v1/namespaces/default/pods", podOf("plain", []))
     world.create(
@@ -83,7 +83,7 @@ describe("a node with a taint against execution", () => {
   })
 })
 
-/** What upstream's tests of this controller have in common: Nodes and Pods before and after. */
+/** The columns shared by upstream's tests of this controller: Nodes and Pods before and after a change. */
 interface Scene {
   readonly taintedNodes?: Readonly<Record<string, object[]>>
   readonly oldNode?: object
@@ -98,7 +98,7 @@ interface Scene {
 
 const keyOf = ({ metadata }: Pod): string => `default/${metadata.name}`
 
-/** When each Pod of a scene is deleted: seconds after what changes, by name. */
+/** When each Pod is deleted, in seconds after the change, by name. */
 function deletions({
   taintedNodes = {},
   oldNode,

@@ -16,9 +16,9 @@ interface Scheduled {
 }
 
 /**
- * Taint eviction: Pods leave nodes whose NoExecute taints they do not tolerate, or tolerate for a time only. Woken by Pods that come,
- * are bound, or change their tolerations, and by nodes whose NoExecute taints change, for the Pods on them. (Upstream works on eight
- * nodes and eight Pods at once.)
+ * The taint eviction controller: deletes Pods from nodes whose NoExecute taints they do not tolerate, or whose
+ * tolerationSeconds have expired. Woken by Pods that are added, are bound or change their tolerations, and by changes
+ * to a node's NoExecute taints. Upstream processes eight nodes and eight Pods at once.
  */
 export const taintEviction: Controller = {
   name: "taint-eviction",
@@ -51,7 +51,7 @@ export const taintEviction: Controller = {
     const seconds = tolerationSeconds(evicting(node), pod.spec?.tolerations ?? [])
     if (!node || seconds === undefined)
       return { ...settled, ...forget, ...(scheduled ? { events: [told(pod, "Cancelling deletion of")] } : {}) }
-    // Who was given a time keeps it, whatever taints come after.
+    // A scheduled eviction keeps its time, even if more taints are added.
     const at = seconds === 0 ? view.now : (scheduled?.at ?? ((view.now + seconds * 1_000_000) as Micros))
     if (at > view.now)
       return {
@@ -69,25 +69,25 @@ export const taintEviction: Controller = {
 const evicting = (node: Node | undefined): readonly Taint[] =>
   (node?.spec?.taints ?? []).filter(({ effect }) => effect === "NoExecute")
 
-/** For how long the taints are tolerated together; 0 for not at all, undefined for ever. */
+/** How long all the taints are tolerated: 0 if one is not tolerated, undefined if indefinitely. */
 function tolerationSeconds(taints: readonly Taint[], tolerations: readonly Toleration[]): number | undefined {
   const used = taints.map((taint) => tolerations.filter((toleration) => tolerates(toleration, taint as ITaint)))
   return used.some((matching) => matching.length === 0) ? 0 : shortest(used.flatMap((matching) => matching.slice(0, 1)))
 }
 
-/** The shortest time that the tolerations name; undefined where none names one. */
+/** The shortest tolerationSeconds; undefined if no toleration sets it. */
 export function shortest(tolerations: readonly Toleration[]): number | undefined {
   const times = tolerations.flatMap((toleration) => toleration.tolerationSeconds ?? [])
   return times.length > 0 ? Math.max(0, Math.min(...times)) : undefined
 }
 
-/** What a node that asks Pods to leave says. */
+/** A node's NoExecute taints, for an explanation. */
 function aboutTaints(node: Node): JsonObject {
   const taints = evicting(node)
   return { node: node.metadata.name, taint: taints.map(({ key }) => key).join(", "), since: taints[0]?.timeAdded ?? "" }
 }
 
-/** Says why on the Pod, then deletes it. */
+/** Sets the DisruptionTarget condition on the Pod, then deletes it. */
 function evict(pod: Pod, node: Node, seconds: number, view: View): Plan {
   const { namespace, name, uid = "" } = pod.metadata
   const condition = {
@@ -124,7 +124,7 @@ function evict(pod: Pod, node: Node, seconds: number, view: View): Plan {
 }
 
 function told(pod: Pod, what: string): Told {
-  // Here upstream gives neither uid nor revision.
+  // Upstream's Event has no uid or resourceVersion here.
   const { namespace = "", name } = pod.metadata
   return {
     component: "taint-eviction-controller",

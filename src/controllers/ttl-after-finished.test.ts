@@ -11,7 +11,7 @@ interface TimeLeft {
   readonly expectedExpireAt?: string
 }
 
-/** The tables' times have lost their fractions, but for what is expected. */
+/** In the tables, only the expected times have fractional seconds. */
 const wholeSecond = (time: string): string => time.replace(/\.\d+/, "")
 
 describeTable("garbage-collection", (cases) => {

@@ -6,8 +6,8 @@ import { readOf, settled, sources, type Controller } from "./runtime/contract.ts
 import { endOf } from "./job/ends.ts"
 
 /**
- * The TTL-after-finished controller: takes a Job away, and before it its Pods, when it has been over for as long as it says. Woken by its
- * Jobs. (Upstream reads the Job once more before it deletes it; here the cache is believed.)
+ * The TTL-after-finished controller: deletes a Job, with its Pods first, ttlSecondsAfterFinished after it finishes.
+ * Woken by Jobs. Upstream reads the Job again before deleting it; here the cache is trusted.
  */
 export const ttlAfterFinished: Controller = {
   name: "ttl-after-finished",
@@ -41,7 +41,7 @@ export const ttlAfterFinished: Controller = {
   },
 }
 
-/** When a Job that is over is to go; undefined where it is not over, may stay, or goes already. */
+/** When a finished Job expires; undefined if it is unfinished, has no TTL or is already being deleted. */
 export function goesAt(job: Job): number | undefined {
   const {
     metadata: { deletionTimestamp },

@@ -11,7 +11,7 @@ const node = (name: string, seconds?: string): object => ({
 })
 const patch = (seconds: number): object => ({ metadata: { annotations: { [annotation]: String(seconds) } } })
 
-/** A desk with so many nodes. */
+/** A harness with this many nodes. */
 function deskOf(count: number): Desk {
   const desk = new Desk(ttl)
   for (let i = 0; i < count; i++) desk.put("nodes", node(`other-${i}`))
@@ -19,7 +19,7 @@ function deskOf(count: number): Desk {
 }
 
 describe("the ttl of cached Secrets and ConfigMaps", () => {
-  it("rises with the cluster and falls late, so that it does not flap", () => {
+  it("rises with the cluster size and falls with hysteresis, so that it does not flap", () => {
     const desk = deskOf(100)
     const seen = [desk.look("other-0")]
     desk.put("nodes", node("other-100"))
@@ -31,7 +31,7 @@ describe("the ttl of cached Secrets and ConfigMaps", () => {
     expect(seen.map(bodyOf)).toEqual([patch(0), patch(15), patch(15), patch(0)])
   })
 
-  it("reaches a Node with its next change, whatever that is", () => {
+  it("is updated on a Node at that Node's next change of any kind", () => {
     const desk = deskOf(101)
     const [before, object] = [node("a", "0"), { ...node("a", "0"), spec: {} }] as never[]
     expect(desk.wakes({ key: "a", object, before })).toEqual(["a"])

@@ -1,7 +1,10 @@
 import type { ApiObject } from "../api/meta.ts"
 import { readOf, settled, type Controller } from "./runtime/contract.ts"
 
-/** How long kubelets of a cluster of that size may keep Secrets and ConfigMaps before they ask again; sizes overlap so that it does not flap. */
+/**
+ * How long kubelets may cache Secrets and ConfigMaps, by cluster size. The ranges overlap so that the value does not
+ * flap.
+ */
 const steps: readonly { readonly min: number; readonly max: number; readonly ttlSeconds: number }[] = [
   { min: 0, max: 100, ttlSeconds: 0 },
   { min: 90, max: 500, ttlSeconds: 15 },
@@ -14,8 +17,8 @@ const annotation = "node.alpha.kubernetes.io/ttl"
 const memory = "@step"
 
 /**
- * The ttl controller: annotates each Node with the cluster's time to live for cached Secrets and ConfigMaps. Woken by every
- * change of a Node, as upstream; a Node learns of a new cluster size when it changes next.
+ * The TTL controller: annotates each Node with the time to live for cached Secrets and ConfigMaps. As upstream, it is
+ * woken by every Node change, so a Node gets the value for a new cluster size at its next change.
  */
 export const ttl: Controller = {
   name: "ttl",

@@ -44,7 +44,7 @@ export function errorText(state: OperatorState, message: JsonObject): string {
 export const limitText = (limit: string): string =>
   `Orrery stopped the operator because one run of its code exceeded ${limit}. Look for an endless loop.`
 
-/** What the operator's code learns about a failed request. */
+/** The details of a failed request that the operator's code receives. */
 export interface Failure {
   readonly message: string
   /** The HTTP status, or 0 if there was no response. */

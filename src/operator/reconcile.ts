@@ -135,7 +135,7 @@ function send(state: OperatorState, context: Context, { key, place, read }: Reco
 
 const isWrite = ({ method }: Call): boolean => method !== "get" && method !== "list" && method !== "event"
 
-/** Takes the response to the pending call, or to the discovery request before it. */
+/** Handles the response to the pending call, or to the discovery request before it. */
 export function onResponse(state: OperatorState, context: Context, heard: Heard): void {
   const reconcile = state.current
   const call = reconcile?.call

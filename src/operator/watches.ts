@@ -1,4 +1,4 @@
-// Starts an informer for each type in the `watch` export, and queues the keys that their changes concern.
+// Starts an informer for each type in the `watch` export, and queues the keys that their changes affect.
 import { controllerOf, type ApiObject } from "../api/meta.ts"
 import { deepFreeze } from "../base/freeze.ts"
 import { plus, seconds } from "../base/time.ts"

@@ -4,7 +4,7 @@ import { plus, type Micros } from "../../base/time.ts"
 import { cloudApiServer } from "../../cloud/api.ts"
 import { readOf, type Plan, type Reply, type View, type Write } from "../runtime/contract.ts"
 
-/** Where a controller's memory has the cloud's last reply for a key. */
+/** The memory key for the cloud's last reply to a controller key. */
 export const replyKey = (key: string): string => `${key}|reply`
 const retryKey = (key: string): string => `${key}|retry`
 
@@ -43,7 +43,7 @@ const waitFor = ({ at, error }: Retry, objects: readonly ApiObject[]): Wait => (
   read: objects.map(readOf),
 })
 
-/** Forgets a failed call and waits, twice as long as after the previous failure. */
+/** Clears a failed call and backs off, twice as long as after the previous failure. */
 export function retryLater(key: string, view: View, { first, max }: Backoff, objects: readonly ApiObject[]): Wait {
   const failures = view.memory<Retry>(retryKey(key))?.failures ?? 0
   const delay = Math.min(max, first * (1 << Math.min(failures, 30))) as Micros
@@ -51,7 +51,7 @@ export function retryLater(key: string, view: View, { first, max }: Backoff, obj
   return { ...waitFor(retry, objects), remember: { [replyKey(key)]: null, [retryKey(key)]: retry } }
 }
 
-/** The rest of that wait, for a key that was woken early. */
+/** The remaining back-off, for a key that was woken early. */
 export function backingOff(key: string, view: View, objects: readonly ApiObject[]): Wait | undefined {
   const retry = view.memory<Retry>(retryKey(key))
   return retry && retry.at > view.now ? waitFor(retry, objects) : undefined

@@ -5,7 +5,7 @@ import { hasTaint, toBeDeletedKey, type Node } from "./nodes.ts"
 
 const excludeLabel = "node.kubernetes.io/exclude-from-external-load-balancers"
 const sourceRangesAnnotation = "service.beta.kubernetes.io/load-balancer-source-ranges"
-/** What Go's ParseBool reads as false. */
+/** The strings that Go's ParseBool reads as false. */
 const falseValues = ["0", "f", "F", "false", "False", "FALSE"]
 /** kube-proxy's own health endpoint. */
 const proxyHealthPort = 10_256

@@ -160,7 +160,7 @@ function failureEvent(operation: Operation, error: string): Told {
   )
 }
 
-/** The cloud is as it should be: brings the Service in line with it. */
+/** The load balancer is up to date, so update the Service to match. */
 function publish(key: string, service: Service | undefined, applied: Applied | undefined): Plan {
   if (!service || !isConcerned(service))
     return { ...settled, remember: { ...forgetCalls(key), [failedKey(key)]: null, [key]: null } }
@@ -168,7 +168,7 @@ function publish(key: string, service: Service | undefined, applied: Applied | u
     return patch(service, "cloud-service/remove-finalizer", {
       metadata: { "$deleteFromPrimitiveList/finalizers": [cleanupFinalizer] },
     })
-  // "Proxy" says that traffic arrives at a node port, so kube-proxy writes no rule for this address.
+  // "Proxy" means that traffic arrives at a node port, so kube-proxy writes no rule for this address.
   const ingress = [{ ip: applied.address, ipMode: "Proxy" }]
   if (isSame(service.status?.loadBalancer?.ingress, ingress)) return settled
   return patch(service, "cloud-service/publish", { status: { loadBalancer: { ingress } } }, applied.address)

@@ -14,7 +14,7 @@ const at = (value: Row, field: string): Instant | undefined =>
   parseInstant(given<string | undefined>(value, field) ?? "")
 const nowIn = (value: Row): Instant => at(value, "now") as Instant
 
-/** One look at a CronJob with at most one Job, which may be gone from the cache. */
+/** Reconciles a CronJob with at most one Job, which may be missing from the cache. */
 function look(own: CronJob, jobs: readonly Job[], instant: Instant): Plan {
   const view = {
     now: 0 as Micros,
@@ -27,7 +27,7 @@ function look(own: CronJob, jobs: readonly Job[], instant: Instant): Plan {
   return cronJob.reconcile("/mycronjob", view as unknown as View)
 }
 
-/** The fixture of upstream's test: a CronJob that was made at 9 or 10 o'clock, and the Job that it may have made before. */
+/** Builds upstream's fixture, a CronJob created at 9 or 10 o'clock with its previous Job if any, and checks the row. */
 function syncs(value: Row): boolean {
   const [now, ranBefore, isActive, isListed] = [
     nowIn(value),
@@ -76,9 +76,10 @@ function verdict(value: Row, own: CronJob, jobs: readonly Job[], now: Instant): 
 
 const missed = ["none", "few", "many"] as const
 
-/** Verdicts by upstream's test; undefined for rows that no function here answers. */
+/** One check per upstream test. It returns undefined for rows that do not apply here. */
 const judges: Judges = {
-  // Whether the server will refuse is not known when a look is taken; schedules with a zone in them it does not take.
+  // Skips rows with API errors, which a pure reconcile cannot see, and schedules with "TZ=", which the API server
+  // rejects.
   TestControllerV2SyncCronJob: (value) =>
     ["jobCreateError", "jobGetErr"].some((field) => value[field] !== undefined) ||
     given<string>(value, "schedule").includes("TZ=")
@@ -110,7 +111,7 @@ const judges: Judges = {
   },
 }
 
-/** Whose a Job is an index says here; and a change is looked at at once, whatever it is. */
+/** Not applicable: Jobs are found through an owner index here, and every change is reconciled immediately. */
 const unanswered = ["TestControllerV2GetJobsToBeReconciled", "TestControllerV2UpdateCronJob"]
 
 describeJudged("cronjob", judges, unanswered)

@@ -17,7 +17,7 @@ const cron = (name: string, spec: object = {}): object => {
   }
 }
 
-it("makes a Job each minute; whoever forbids company skips, whoever replaces takes the old one away, and who is suspended rests", () => {
+it("creates a Job every minute, skips with Forbid, deletes the old Job with Replace, and creates none while suspended", () => {
   const world = new Workloads()
   for (const object of [
     cron("all"),

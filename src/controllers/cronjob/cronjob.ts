@@ -22,8 +22,8 @@ import { jobFor, jobName, kind, outdated, review, type Done, type Review, type S
 import { lastDue, nextLook } from "./times.ts"
 
 /**
- * The CronJob controller: makes a Job when its time has come, unless an earlier one runs on and may not be joined, and clears away old ones.
- * Woken by its CronJobs, by changes of their Jobs, and 100 ms after each time of the schedule.
+ * The CronJob controller: creates a Job at each scheduled time, subject to the concurrency policy, and deletes old
+ * Jobs. Woken by changes to CronJobs and their Jobs, and 100 ms after each scheduled time.
  */
 export const cronJob: Controller = {
   name: "cronjob",
@@ -50,7 +50,9 @@ export const cronJob: Controller = {
   },
 }
 
-/** For which time a Job was ordered, and whose place it takes; and what the server made of it. */
+/**
+ * A requested Job's scheduled time and the Jobs that it replaces. The created Job is stored under a second memory key.
+ */
 type Order = Pick<Done, "at" | "replaced">
 const orderKey = (key: string): string => `${key}|order`
 const madeKey = (key: string): string => `${key}|made`
@@ -63,7 +65,7 @@ interface Scene {
   readonly view: View
 }
 
-/** Makes the Job that is due, or says why not. Upstream: syncCronJob. */
+/** Creates the Job that is due, or records why not. Upstream: syncCronJob. */
 function start({ own, jobs, seen, key, view }: Scene): Plan {
   const { spec, status } = own
   const due = lastDue(own, view.instant, true)
@@ -121,7 +123,8 @@ function start({ own, jobs, seen, key, view }: Scene): Plan {
     replaced: spec?.concurrencyPolicy === "Replace" ? active.map(({ uid = "" }) => uid) : [],
   }
   const known = view.get<Job>("jobs", `${own.metadata.namespace}/${name}`)
-  // Its own of that name was made before somebody could write it down; another's stays in the way.
+  // If the Job with that name is ours, it was created before the status was updated. If it has another owner, it blocks
+  // this run.
   if (known)
     return jobs.includes(known)
       ? { ...settled, remember: { [madeKey(key)]: known, [orderKey(key)]: order }, wake: [key] }
@@ -153,7 +156,7 @@ function start({ own, jobs, seen, key, view }: Scene): Plan {
   }
 }
 
-/** Clears old Jobs away, writes the status, and waits for the next time. */
+/** Deletes old Jobs, updates the status, and waits for the next scheduled time. */
 function keepBooks({ own, jobs, seen, key, view }: Scene, rests: boolean, plan: Plan): Plan {
   const events = [
     ...(plan.events ?? []),
@@ -175,7 +178,7 @@ function keepBooks({ own, jobs, seen, key, view }: Scene, rests: boolean, plan: 
         read: [readOf(own)],
       },
     }
-  // What was made stands in the status now: the next time can come.
+  // The created Job is now in the status, so the next run can start.
   const booked =
     view.memory(madeKey(key)) === undefined
       ? {}
@@ -198,7 +201,7 @@ function keepBooks({ own, jobs, seen, key, view }: Scene, rests: boolean, plan: 
   }
 }
 
-/** Its Pods go after it. */
+/** Deletes a Job with background propagation to its Pods. */
 const removal = (own: CronJob, { metadata: { namespace, name } }: Job): Write => ({
   method: "DELETE",
   path: objectPath(sources.jobs, namespace, name),

@@ -10,10 +10,10 @@ export const kind = { apiVersion: "batch/v1", kind: "CronJob" }
 export type Status = NonNullable<CronJob["status"]>
 type Reference = NonNullable<Status["active"]>[number]
 
-/** One Job a time: whoever tries again finds the name taken. */
+/** The name is derived from the scheduled time, so a retry cannot create a second Job. */
 export const jobName = ({ metadata }: CronJob, at: Instant): string => `${metadata.name}-${Math.floor(at / 60_000_000)}`
 
-/** The Job of a time; it says for which one it is, by the clocks of the CronJob's zone. Upstream: getJobFromTemplate2. */
+/** The Job for a scheduled time, annotated with that time in the CronJob's time zone. Upstream: getJobFromTemplate2. */
 export function jobFor(cronJob: CronJob, at: Instant): JsonObject {
   const { metadata: { labels, annotations } = {}, spec } = cronJob.spec?.jobTemplate ?? {}
   const metadata = {
@@ -41,14 +41,14 @@ function zoned(at: Instant, zone = "UTC"): string {
 const referenceTo = ({ metadata: { namespace, name, uid, resourceVersion } }: Job): Reference =>
   ({ kind: "Job", namespace, name, uid, apiVersion: "batch/v1", resourceVersion }) as Reference
 
-/** What was done since the status was written: the Job that was made for a time, and those that were taken away for it. */
+/** Changes not yet in the status: the Job created for a scheduled time, and the Jobs that it replaced. */
 export interface Done {
   readonly made?: Job
   readonly at?: string
   readonly replaced?: readonly string[]
 }
 
-/** The status by the Jobs that there are, and what there is to tell about the way to it. */
+/** The status computed from the existing Jobs, and the Events to record for the changes. */
 export interface Review {
   readonly status: Status
   readonly told: readonly { readonly type: "Normal" | "Warning"; readonly reason: string; readonly message: string }[]
@@ -101,7 +101,7 @@ export function review({ status = {} }: CronJob, jobs: readonly Job[], { made, a
   }
 }
 
-/** Jobs that have ended, beyond as many as are kept; those that began first go first. Upstream: cleanupFinishedJobs. */
+/** Finished Jobs beyond the history limits, earliest start first. Upstream: cleanupFinishedJobs. */
 export function outdated({ spec }: CronJob, jobs: readonly Job[]): readonly Job[] {
   const beyond = (end: string, limit: number | undefined): readonly Job[] => {
     const ended = jobs.filter((job) => endOf(job)?.type === end).toSorted(byStart)
@@ -110,7 +110,7 @@ export function outdated({ spec }: CronJob, jobs: readonly Job[]): readonly Job[
   return [...beyond("Complete", spec?.successfulJobsHistoryLimit), ...beyond("Failed", spec?.failedJobsHistoryLimit)]
 }
 
-/** Jobs that have not begun come last; of two that began together the names decide. */
+/** Sorts by start time, then by name. Jobs that have not started come last. */
 export function byStart(a: Job, b: Job): number {
   const order = ({ metadata, status }: Job): string => `${status?.startTime ?? "~"} ${metadata.name}`
   return order(a) < order(b) ? -1 : order(a) > order(b) ? 1 : 0

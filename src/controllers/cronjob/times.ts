@@ -3,20 +3,20 @@ import { nextTime, parseSchedule, type Schedule } from "../../api/cron-schedule.
 import { parseInstant, type Instant } from "../../base/instant.ts"
 import type { CronJob } from "../../api/kinds/batch/job-types.ts"
 
-/** The last time at which a CronJob was due, and how many went by before it without a Job. */
+/** A CronJob's most recent scheduled time, and how many earlier ones were missed. */
 export interface Due {
-  /** From when on times count: the last one that was served, or the CronJob's beginning. */
+  /** The start of the search: the last schedule time, or the CronJob's creation. */
   readonly since: Instant
   readonly at: Instant | undefined
   readonly missed: "none" | "few" | "many"
 }
 
-/** Work begins a little after the minute, as clocks differ. */
+/** Reconcile slightly after the scheduled time, to allow for clock skew. */
 const delay = 100_000 as Micros
 
 const zoneOf = ({ spec }: CronJob): string => spec?.timeZone ?? "UTC"
 
-/** A schedule that was stored has been read before. */
+/** A stored schedule has already been validated. */
 function scheduleOf({ spec }: CronJob): Schedule | undefined {
   const parsed = parseSchedule(spec?.schedule ?? "")
   return parsed.ok ? parsed.value : undefined
@@ -25,7 +25,10 @@ function scheduleOf({ spec }: CronJob): Schedule | undefined {
 const instantOf = (text: string | undefined): Instant | undefined =>
   text === undefined ? undefined : parseInstant(text)
 
-/** Upstream: mostRecentScheduleTime; undefined for a schedule that never comes ("59 23 31 2 *"). With a deadline, what is older does not count. */
+/**
+ * Upstream: mostRecentScheduleTime. Returns undefined for a schedule that never fires ("59 23 31 2 *"). With a
+ * deadline, older times are ignored.
+ */
 export function lastDue(cronJob: CronJob, now: Instant, withDeadline: boolean): Due | undefined {
   const { metadata, spec, status } = cronJob
   const served = instantOf(status?.lastScheduleTime) ?? instantOf(metadata.creationTimestamp) ?? now
@@ -41,7 +44,8 @@ export function lastDue(cronJob: CronJob, now: Instant, withDeadline: boolean): 
   if (first === undefined || second === undefined) return undefined
   if (now < first) return { since, at: undefined, missed: "none" }
   if (now < second) return { since, at: first, missed: "none" }
-  // As many went by as fit between, were all as far apart as these two; the last of them is looked for from a little before. An irregular schedule may have none there.
+  // Estimate the number of missed times from the gap between the first two, then search for the last one from one gap
+  // earlier. An irregular schedule may have none in that window.
   const gap = second - first
   const passed = Math.floor((now - first) / gap)
   let last: Instant | undefined
@@ -49,7 +53,7 @@ export function lastDue(cronJob: CronJob, now: Instant, withDeadline: boolean): 
   return { since, at: last, missed: passed + 1 > 100 ? "many" : "few" }
 }
 
-/** When to look at a CronJob again. Upstream: nextScheduleTimeDuration. */
+/** When to reconcile a CronJob next. Upstream: nextScheduleTimeDuration. */
 export function nextLook(cronJob: CronJob, now: Instant): Instant | undefined {
   const due = lastDue(cronJob, now, false)
   const from = due?.at ?? (due?.missed === "none" ? due.since : now)

@@ -1,4 +1,4 @@
-// Attaches and detaches disks as VolumeAttachments ask. Upstream: external-attacher.
+// Attaches and detaches disks according to VolumeAttachments. Upstream: external-attacher.
 import { goQuote } from "../../api/go-text.ts"
 import { diskDriver, driverOn, type CsiNode, type VolumeAttachment } from "../../api/rules/csi.ts"
 import type { Volume } from "../../api/rules/volume-matching.ts"
@@ -8,7 +8,7 @@ import { hasFinalizer, mergePatch, setFinalizer } from "../volumes/writes.ts"
 import { advance, finished, sidecar, volumeRequest } from "./calls.ts"
 
 const volumePrefix = "volume/"
-/** Keeps a VolumeAttachment until the disk is detached, and its PersistentVolume as long as that. */
+/** Keeps a VolumeAttachment and its PersistentVolume until the disk is detached. */
 const finalizer = `external-attacher/${diskDriver.replaceAll(".", "-")}`
 
 export const csiAttacher: Controller = {

@@ -11,7 +11,7 @@ import type { Plan, Reply, Told, View, Write } from "../runtime/contract.ts"
 export const driverAccount = "csi-controller"
 export const driverUser = accountUser("kube-system", driverAccount)
 
-/** What the driver's controllers have in common. */
+/** The settings shared by the driver's controllers. */
 export const sidecar = { account: driverAccount, qps: 20, burst: 30, workers: 10 } as const
 
 /** The sidecars' --retry-interval-start and --retry-interval-max. */
@@ -39,7 +39,7 @@ export const volumeRequest = (method: "POST" | "DELETE", path: string, body: obj
   body: body as Json,
 })
 
-/** One CSI call with what follows from it. */
+/** One CSI call and the handling of its result. */
 export interface Call {
   /** Distinguishes the calls for one key, such as attach from detach. */
   readonly id: string

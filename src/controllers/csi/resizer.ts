@@ -1,4 +1,4 @@
-// Grows the volume of a claim that asks for more than it has. Upstream: external-resizer.
+// Expands the volume of a claim whose request exceeds its capacity. Upstream: external-resizer.
 import { goQuote } from "../../api/go-text.ts"
 import { diskDriver, isCloudDriver } from "../../api/rules/csi.ts"
 import { requestedSize, type Claim, type Volume } from "../../api/rules/volume-matching.ts"

@@ -12,7 +12,7 @@ import { fleetOf, isUpdated, manage } from "./pods.ts"
 const given = <T>(value: Row, field: string): T => value[field] as unknown as T
 const same = (a: unknown, b: unknown): boolean => equalJson(a as Json, b as Json)
 
-/** Verdicts by upstream's test; undefined for rows that no function here answers. */
+/** One check per upstream test. It returns undefined for rows that do not apply here. */
 const judges: Judges = {
   TestShouldIgnoreNodeUpdate: (value) =>
     ignoresChange(given(value, "oldNode"), given(value, "newNode")) === given<boolean>(value, "expectedResult"),
@@ -29,7 +29,7 @@ const judges: Judges = {
   TestGetNodesToDaemonPods: groups,
 }
 
-/** The node of upstream's fixture. */
+/** Checks a row against the node of upstream's fixture. */
 function decides(value: Row): boolean {
   const taints = given<boolean>(value, "nodeUnschedulable")
     ? [{ key: "node.kubernetes.io/unschedulable", effect: "NoSchedule" }]
@@ -64,7 +64,7 @@ function clearsAway(value: Row): boolean {
   )
 }
 
-/** Whose a Pod is the table says by names; here only the place of those that are wanted is told. */
+/** The table encodes ownership in Pod names, so this only checks that the expected Pods are grouped by node. */
 function groups(value: Row): boolean | undefined {
   const wanted = given<readonly Pod[] | undefined>(value, "wantedPods")
   if (!wanted || given<boolean>(value, "includeDeletedTerminal")) return undefined
@@ -72,7 +72,7 @@ function groups(value: Row): boolean | undefined {
   return [...byNode.values()].flat().length === wanted.length
 }
 
-/** Arguments and results of the function while upstream's tests ran. */
+/** Checks a call recorded from upstream's tests against its recorded results. */
 function answers({ value }: Case): boolean {
   const { arguments: args, results } = value as unknown as {
     arguments: { node: Node; ds: DaemonSet }
@@ -82,7 +82,7 @@ function answers({ value }: Case): boolean {
   return same([shouldRun, mayStay], results)
 }
 
-/** It watches a queue that Pods of others no longer fill. */
+/** Not applicable: it checks that unrelated Pods add nothing to upstream's work queue. */
 const unanswered = ["TestDeleteNoDaemonPod"]
 
 describeJudged("daemonset", judges, unanswered)

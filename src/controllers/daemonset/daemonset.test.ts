@@ -23,7 +23,7 @@ const nodeOf = (name: string, labels: object = {}): object => ({
   metadata: { name, labels },
 })
 
-/** Nodes without kubelets: the test binds Pods to the nodes that they are meant for, and has them run. */
+/** Nodes without kubelets. The test binds Pods to their target nodes and marks them as running. */
 class Lab {
   readonly world = new Workloads({ hide: / nodes|\/status pods|namespaces|ControllerRevision/ })
 
@@ -72,7 +72,7 @@ class Lab {
 }
 
 describe("a DaemonSet", () => {
-  it("has a Pod on every node, writes down its template first, and counts", () => {
+  it("creates a ControllerRevision, then a Pod on every node, and reports its counts", () => {
     const lab = new Lab()
     const told = Workloads.plain(lab.world.create(path, agent()))
       .split("\n")
@@ -99,7 +99,7 @@ describe("a DaemonSet", () => {
     })
   })
 
-  it("comes to a node that comes or gets the label that it asks for, and leaves one that loses it", () => {
+  it("adds a Pod to a new or newly matching node, and removes it from a node that stops matching", () => {
     const lab = new Lab()
     lab.world.create(
       path,
@@ -119,7 +119,7 @@ describe("a DaemonSet", () => {
     expect(lab.places).toBe("node-1 nginx (going), node-3 nginx")
   })
 
-  it("replaces what fails, but not at once again and again", () => {
+  it("replaces failed Pods, with a back-off after repeated failures", () => {
     const lab = new Lab(["node-1"])
     lab.world.create(path, agent())
     const fail = (): string => {
@@ -136,7 +136,7 @@ describe("a DaemonSet", () => {
     expect(fail()).not.toBe(second)
   })
 
-  it("takes its old revision up again under a new number", () => {
+  it("reuses an old revision under a new number on rollback", () => {
     const lab = new Lab(["node-1"])
     lab.world.create(path, agent({ updateStrategy: { type: "OnDelete" } }))
     for (const name of ["nginx:2", "nginx"]) lab.world.patch(`${path}/agent`, image(name))
@@ -146,7 +146,7 @@ describe("a DaemonSet", () => {
     expect(new Set(revisions)).toEqual(new Set([2, 3]))
   })
 
-  it("with OnDelete waits for somebody to delete the old Pod", () => {
+  it("with OnDelete updates a Pod only after it is deleted", () => {
     const lab = new Lab(["node-1"])
     lab.world.create(path, agent({ updateStrategy: { type: "OnDelete" } }))
     lab.ready()
@@ -156,7 +156,7 @@ describe("a DaemonSet", () => {
     expect(lab.places).toBe("node-1 nginx:2")
   })
 
-  it("rolls node by node: the old Pod goes, and the next when the new one serves", () => {
+  it("updates one node at a time, and continues once the new Pod is available", () => {
     const lab = new Lab()
     lab.world.create(path, agent())
     lab.ready()
@@ -171,7 +171,7 @@ describe("a DaemonSet", () => {
     expect(lab.places).toBe("node-1 nginx:2, node-2 nginx:2")
   })
 
-  it("with a surge has the new Pod beside the old one until it serves", () => {
+  it("with maxSurge keeps the old Pod until the new one is available", () => {
     const lab = new Lab()
     lab.world.create(
       path,
@@ -186,7 +186,7 @@ describe("a DaemonSet", () => {
   })
 })
 
-describe("a roll-out", () => {
+describe("a rolling update", () => {
   const nodes = ["a", "b", "c", "d"].map((name) => ({ metadata: { name } }) as Node)
   const podOn = (node: string, hash: string, ready: boolean): Pod =>
     ({
@@ -204,20 +204,20 @@ describe("a roll-out", () => {
   }
   const old = nodes.map(({ metadata }) => podOn(metadata.name, "old", true))
 
-  it("takes as many as may be unavailable, less those that are", () => {
+  it("deletes up to maxUnavailable Pods, minus those already unavailable", () => {
     expect(step({ maxUnavailable: 2 }, ...old)).toEqual(["", "a-old,b-old"])
     expect(step({ maxUnavailable: "50%" }, podOn("a", "new", false), ...old.slice(1))).toEqual(["", "b-old"])
     expect(step({ maxUnavailable: 1 }, podOn("a", "new", false), ...old.slice(1))).toEqual(["", ""])
   })
 
-  it("takes what does not serve anyway beyond that", () => {
+  it("deletes unavailable old Pods even beyond maxUnavailable", () => {
     expect(step({ maxUnavailable: 1 }, podOn("a", "old", false), podOn("b", "old", false), ...old.slice(2))).toEqual([
       "",
       "a-old,b-old",
     ])
   })
 
-  it("with a surge makes so many at a time, and takes an old one for each that serves", () => {
+  it("creates up to maxSurge Pods at a time, and deletes an old Pod for each available new one", () => {
     expect(step({ maxSurge: 2, maxUnavailable: 0 }, ...old)).toEqual(["a,b", ""])
     expect(step({ maxSurge: 2, maxUnavailable: 0 }, ...old, podOn("a", "new", false), podOn("b", "new", true))).toEqual(
       ["c", "b-old"],

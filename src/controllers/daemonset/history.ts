@@ -8,10 +8,10 @@ import { newest, removeRevision, renumber, revisionsOf } from "../revisions.ts"
 export const kind = { apiVersion: "apps/v1", kind: "DaemonSet" }
 export const hashLabel = "controller-revision-hash"
 
-/** The present revision of a DaemonSet and those of templates that it had. */
+/** A DaemonSet's current revision and its older ones. */
 export interface History {
   readonly current: ControllerRevision | undefined
-  /** Others that say the same as the present one. */
+  /** Other revisions with the same template as the current one. */
   readonly doubles: readonly ControllerRevision[]
   readonly old: readonly ControllerRevision[]
 }
@@ -23,7 +23,10 @@ export function historyOf(set: DaemonSet, revisions: readonly ControllerRevision
 
 export const hashOf = ({ metadata }: ControllerRevision): string => metadata.labels?.[hashLabel] ?? metadata.name
 
-/** Writes that make the present revision the newest and the only one of its kind; Pods of its doubles take its name first. */
+/**
+ * The writes that make the current revision the newest and remove its duplicates. Pods are first relabelled with its
+ * hash.
+ */
 export function mended({ current, doubles, old }: History, pods: readonly Pod[]): readonly Write[] {
   if (!current) return []
   const relabelled =
@@ -39,7 +42,7 @@ export function mended({ current, doubles, old }: History, pods: readonly Pod[])
   return [...doubles.map(removeRevision), ...(current.revision < revision ? [renumber(current, revision)] : [])]
 }
 
-/** Deletions of the oldest revisions beyond the limit that no Pod is of. */
+/** Deletes the oldest revisions beyond the limit that no Pod uses. */
 export function outdated(set: DaemonSet, old: readonly ControllerRevision[], pods: readonly Pod[]): readonly Write[] {
   const surplus = old.length - (set.spec?.revisionHistoryLimit ?? 10)
   const alive = new Set(pods.map(({ metadata }) => metadata.labels?.[hashLabel]))

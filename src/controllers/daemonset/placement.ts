@@ -8,7 +8,7 @@ import { derived } from "../../base/memo.ts"
 type Toleration = NonNullable<PodSpec["tolerations"]>[number]
 type Affinity = NonNullable<PodSpec["affinity"]>
 
-/** Whether a node should have a Pod of a DaemonSet, and whether one that it has may stay. */
+/** Whether a node should run a DaemonSet's Pod, and whether an existing Pod may keep running. */
 export interface Verdict {
   readonly shouldRun: boolean
   readonly mayStay: boolean
@@ -16,7 +16,10 @@ export interface Verdict {
 
 const judgeOf = derived((template: PodTemplate) => derived((node: Node) => judge(node, template)))
 
-/** What the template says about a node: its name, labels and taints. Room does not matter: that is the scheduler's. Upstream: NodeShouldRunDaemonPod. */
+/**
+ * Checks a node's name, labels and taints against the template. Resources are left to the scheduler. Upstream:
+ * NodeShouldRunDaemonPod.
+ */
 export function verdictOn(node: Node, set: DaemonSet): Verdict {
   return judgeOf(set.spec?.template ?? {})(node)
 }
@@ -30,7 +33,7 @@ function judge(node: Node, { spec }: PodTemplate): Verdict {
   return { shouldRun, mayStay: shouldRun || untoleratedTaint(taints, tolerations, ["NoExecute"]) === undefined }
 }
 
-/** Troubles of a node that its daemons live with. */
+/** The node taints that every DaemonSet Pod tolerates. */
 const endured: readonly (readonly [key: string, effect: "NoExecute" | "NoSchedule"])[] = [
   ["not-ready", "NoExecute"],
   ["unreachable", "NoExecute"],
@@ -40,7 +43,7 @@ const endured: readonly (readonly [key: string, effect: "NoExecute" | "NoSchedul
   ["unschedulable", "NoSchedule"],
 ]
 
-/** The template's tolerations and those that every daemon has; one on the node's own network does not wait for another. */
+/** The template's tolerations plus the DaemonSet defaults. A hostNetwork Pod also tolerates network-unavailable. */
 export function tolerationsOf(spec: PodSpec | undefined): readonly Toleration[] {
   const own = (spec?.tolerations ?? []).map((toleration) => ({ ...toleration }))
   const added: readonly Toleration[] = [
@@ -49,7 +52,7 @@ export function tolerationsOf(spec: PodSpec | undefined): readonly Toleration[] 
   ].map(([key, effect]): Toleration => ({ key: `node.kubernetes.io/${key}`, operator: "Exists", effect }))
   const isSame = (a: Toleration, b: Toleration): boolean =>
     a.key === b.key && a.effect === b.effect && a.operator === b.operator && (a.value ?? "") === (b.value ?? "")
-  // The same one without a time takes the place of the template's.
+  // A default replaces the template's matching toleration, which drops its tolerationSeconds.
   return [
     ...own.map((each) => added.find((toleration) => isSame(toleration, each)) ?? each),
     ...added.filter((toleration) => !own.some((each) => isSame(toleration, each))),
@@ -58,7 +61,7 @@ export function tolerationsOf(spec: PodSpec | undefined): readonly Toleration[] 
 
 const nameField = "metadata.name"
 
-/** An affinity whose required terms are this node alone; what else it says stays. */
+/** Replaces the required node affinity with this node's name, and keeps the rest of the affinity. */
 export function affinityTo(node: string, affinity: Affinity | undefined): Affinity {
   const terms = [{ matchFields: [{ key: nameField, operator: "In", values: [node] }] }]
   return {
@@ -70,7 +73,7 @@ export function affinityTo(node: string, affinity: Affinity | undefined): Affini
   } as Affinity
 }
 
-/** The node that a Pod is on or meant for; undefined where it does not say. */
+/** The node that a Pod is bound to or targets through its affinity; undefined if neither. */
 export function targetOf({ spec }: Pod): string | undefined {
   if (spec.nodeName) return spec.nodeName
   const terms = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []

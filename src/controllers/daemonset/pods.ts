@@ -9,7 +9,7 @@ import { isAvailable } from "../replicaset/pods.ts"
 import { hashLabel } from "./history.ts"
 import { targetOf, verdictOn } from "./placement.ts"
 
-/** A DaemonSet, its nodes, and its Pods by the node that they are on or meant for. */
+/** A DaemonSet with the nodes and its Pods, grouped by target node. */
 export interface Fleet {
   readonly set: DaemonSet
   readonly hash: string
@@ -18,7 +18,7 @@ export interface Fleet {
   readonly now: Instant
 }
 
-/** What is to be done about Pods: nodes that get one, and Pods that go. */
+/** The nodes on which to create a Pod, and the Pods to delete. */
 export interface Moves {
   readonly create: readonly string[]
   readonly remove: readonly Pod[]
@@ -27,7 +27,7 @@ export interface Moves {
 const isEnded = ({ status }: Pod): boolean => status?.phase === "Succeeded" || status?.phase === "Failed"
 const isGoing = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined
 
-/** The fleet; a Pod that has ended and goes is nobody's concern any more, and its place is free. */
+/** Ignores Pods that have terminated and are being deleted, so that they can be replaced. */
 export function fleetOf(
   set: DaemonSet,
   hash: string,
@@ -43,7 +43,7 @@ const generationLabel = "pod-template-generation"
 const templateGeneration = ({ metadata }: DaemonSet): string | undefined =>
   metadata.annotations?.["deprecated.daemonset.template.generation"]
 
-/** Whether a Pod is of the present template, by its hash or, as of old, by how often the template had changed. */
+/** Whether a Pod has the current template, by its hash or by the legacy template generation. */
 export const isUpdated = ({ metadata }: Pod, hash: string, generation: string | undefined): boolean =>
   (hash !== "" && metadata.labels?.[hashLabel] === hash) ||
   (generation !== undefined && metadata.labels?.[generationLabel] === generation)
@@ -65,20 +65,23 @@ const rolling = ({ spec }: DaemonSet): { readonly maxSurge?: IntOrString; readon
   spec?.updateStrategy?.type === "RollingUpdate" ? ((spec.updateStrategy.rollingUpdate ?? {}) as never) : {}
 const allowsSurge = (set: DaemonSet): boolean => allowed(rolling(set).maxSurge, 1) > 0
 
-/** Bound before unbound, then the older, then by name: the first stays. */
+/** Sorts bound Pods first, then by age, then by name. The first is kept. */
 function bySeniority(a: Pod, b: Pod): number {
   const order = ({ metadata, spec }: Pod): string =>
     `${spec.nodeName ? 0 : 1} ${metadata.creationTimestamp ?? ""} ${metadata.name}`
   return order(a) < order(b) ? -1 : 1
 }
 
-/** Whether a Pod that failed is to wait: each failure on a node doubles the time until the next is cleared away. */
+/** When a node's failed-Pod back-off ends, if it is running. Each failure on the node doubles it. */
 export type Patience = (node: string) => Micros | undefined
 
-/** One Pod for each node that should have one, none where it must not be; what has ended is cleared away. Upstream: podsShouldBeOnNode. */
+/**
+ * Ensures one Pod on each eligible node and none on the others, and deletes terminated Pods. Upstream:
+ * podsShouldBeOnNode.
+ */
 export function manage(fleet: Fleet, patience: Patience): Moves {
   const known = new Set(fleet.nodes.map(({ metadata }) => metadata.name))
-  // Pods that were never bound and whose node is gone would wait for ever.
+  // Unbound Pods whose target node is gone would stay pending forever.
   const stray = [...fleet.byNode].flatMap(([node, pods]) =>
     known.has(node)
       ? []
@@ -104,7 +107,10 @@ function manageNode(fleet: Fleet, node: Node, patience: Patience): Moves {
   return { create: [], remove: [...ended, ...surplusOf(running, fleet)] }
 }
 
-/** While it surges a node has the oldest of the new and of the old, until one of them makes the other needless. */
+/**
+ * During a surge, a node keeps its oldest new Pod and its oldest old Pod, until the new one is available or the old one
+ * is not ready.
+ */
 function surplusOf(running: readonly Pod[], { hash, set, now }: Fleet): readonly Pod[] {
   const isNew = ({ metadata }: Pod): boolean => metadata.labels?.[hashLabel] === hash
   const [fresh, old] = [running.find(isNew), running.find((pod) => !isNew(pod))]
@@ -113,7 +119,7 @@ function surplusOf(running: readonly Pod[], { hash, set, now }: Fleet): readonly
   return isReplaced ? [...others, old] : others
 }
 
-/** The Pods of a node as an update sees them; undefined where there are more than one new and one old. */
+/** A node's new and old Pod; undefined if it has more than one of either. */
 function pairOn(
   pods: readonly Pod[],
   { hash, set }: Fleet,
@@ -137,7 +143,7 @@ export function roll(fleet: Fleet): Moves {
     : surgeUp(fleet, names, wanted, surge)
 }
 
-/** Old Pods go first, as many as may be unavailable; those that are unavailable anyway go all. */
+/** Without surge: deletes old Pods up to maxUnavailable, plus all that are already unavailable. */
 function replace(fleet: Fleet, names: readonly string[], maxUnavailable: number): Moves {
   const available = (pod: Pod): boolean => isAvailable(pod, fleet.set.spec?.minReadySeconds ?? 0, fleet.now)
   const pairs = names.map((name) => pairOn(fleet.byNode.get(name) ?? [], fleet))
@@ -150,7 +156,10 @@ function replace(fleet: Fleet, names: readonly string[], maxUnavailable: number)
   return { create: [], remove: [...broken, ...olds.filter(available).slice(0, room)] }
 }
 
-/** New Pods come beside old ones, so many at a time; an old one goes when its new one is available. */
+/**
+ * With surge: creates up to maxSurge new Pods beside old ones, and deletes an old Pod once its replacement is
+ * available.
+ */
 function surgeUp(fleet: Fleet, names: readonly string[], wanted: readonly string[], maxSurge: number): Moves {
   const available = (pod: Pod | undefined): boolean =>
     pod !== undefined && isAvailable(pod, fleet.set.spec?.minReadySeconds ?? 0, fleet.now)
@@ -178,7 +187,7 @@ function surgeUp(fleet: Fleet, names: readonly string[], wanted: readonly string
 
 type Status = NonNullable<DaemonSet["status"]>
 
-/** What the nodes and the oldest Pod of each say. Counts of zero that the API may leave out are left out. */
+/** Computes the status from the nodes and the oldest Pod on each. Optional counts are omitted when zero. */
 export function statusOf(fleet: Fleet): Status {
   const { set, hash, nodes, byNode, now } = fleet
   const wanted = nodes.filter((node) => verdictOn(node, set).shouldRun)

@@ -96,7 +96,7 @@ const judges: Readonly<Record<string, (value: Row) => boolean>> = {
       given<ReplicaSet | undefined>(value, "newRS"),
       given<ReplicaSet[] | undefined>(value, "oldRSs") ?? [],
     ]
-    // The tables name the sizes that the Deployment had before instead of annotating them.
+    // The tables give the Deployment's previous size directly, so it is turned into annotations here.
     const before = given<Deployment | undefined>(value, "oldDeployment") ?? deployment
     const sized = (name: string): Deployment =>
       ({
@@ -221,7 +221,7 @@ const judges: Readonly<Record<string, (value: Row) => boolean>> = {
   },
 }
 
-/** Whether a Deployment that replaces its Pods at once waits for those of its old ReplicaSets before it makes the new one. */
+/** Whether a Recreate Deployment waits for its old Pods before creating the new ReplicaSet. */
 function waitsForOld(value: Row): boolean {
   const owner = { apiVersion: "apps/v1", kind: "Deployment", name: "d", uid: "d", controller: true }
   const selector = { matchLabels: { foo: "bar" } }
@@ -264,14 +264,15 @@ const historyOf = (value: Row): Deployment =>
   ({ metadata: { name: "d" }, spec: { revisionHistoryLimit: number(value, "revisionHistoryLimit") } }) as Deployment
 
 describeTable("deployment", (cases) => {
-  test("leaves nothing open", () => expect(cases.filter(({ test: name = "" }) => !judges[name])).toEqual([]))
+  test("has a check for every upstream test", () =>
+    expect(cases.filter(({ test: name = "" }) => !judges[name])).toEqual([]))
 
   test.each(cases.map((item) => [item.id, item] as const))("%s", (_id, item) =>
     expect(judges[item.test ?? ""]?.(item.value as Row)).toBe(true),
   )
 })
 
-/** Arguments and results of the functions while upstream's tests ran. */
+/** Checks a call recorded from upstream's tests against its recorded results. */
 function answers({ value }: Case): boolean | undefined {
   const {
     function: name,

@@ -13,7 +13,7 @@ const image = (name: string): object => ({
 })
 const only = { hide: /pods |replicasets\/status| create events (?!Scal)/ }
 
-/** A Deployment of so many ready Pods. */
+/** A Deployment with this many ready Pods. */
 function deployed(replicas: number, spec: object = {}): Workloads {
   const world = new Workloads(only)
   world.create(deployments, web(replicas, spec))
@@ -22,7 +22,7 @@ function deployed(replicas: number, spec: object = {}): Workloads {
 }
 
 describe("a Deployment", () => {
-  it("is created: ReplicaSet, revision and progress in one write, then counts as its Pods come", () => {
+  it("creates a ReplicaSet, writes its revision and progress together, then updates its counts as Pods become ready", () => {
     const world = new Workloads(only)
     expect(Workloads.plain(world.create(deployments, web(3)))).toMatchInlineSnapshot(`
       "admin create deployments web: wants 3
@@ -38,7 +38,7 @@ describe("a Deployment", () => {
     `)
   })
 
-  it("is scaled up, down and to nothing", () => {
+  it("scales up, and down to zero", () => {
     const world = deployed(3)
     expect(Workloads.plain(world.patch(`${deployments}/web`, { spec: { replicas: 6 } }))).toMatchInlineSnapshot(`
       "admin patch deployments web: wants 6
@@ -58,7 +58,7 @@ describe("a Deployment", () => {
     `)
   })
 
-  it("rolls: the new grow as the surge allows, the old shrink as availability allows", () => {
+  it("rolls out within maxSurge and maxUnavailable", () => {
     const world = deployed(4)
     expect(Workloads.plain(world.patch(`${deployments}/web`, image("nginx:2")))).toMatchInlineSnapshot(`
       "admin patch deployments web
@@ -97,7 +97,7 @@ describe("a Deployment", () => {
     ).toMatch(/^"replicas":(0 "replicas":4|4 "replicas":0)$/)
   })
 
-  it("comes back to an old revision under a new number, and remembers the old one", () => {
+  it("reuses an old ReplicaSet under a new revision on rollback, and records the old revision", () => {
     const world = deployed(1)
     for (const name of ["nginx:2", "nginx"]) {
       world.patch(`${deployments}/web`, image(name))
@@ -112,7 +112,7 @@ describe("a Deployment", () => {
     expect(JSON.stringify(world.object("deployments/default/web"))).toContain('"deployment.kubernetes.io/revision":"3"')
   })
 
-  it("with Recreate makes new Pods when the old ones have ended", () => {
+  it("with Recreate creates new Pods only after the old ones have terminated", () => {
     const world = deployed(2, { strategy: { type: "Recreate" } })
     expect(Workloads.plain(world.patch(`${deployments}/web`, image("nginx:2")))).toMatchInlineSnapshot(`
       "admin patch deployments web
@@ -130,7 +130,7 @@ describe("a Deployment", () => {
     `)
   })
 
-  it("says when it makes no progress in time", () => {
+  it("reports ProgressDeadlineExceeded", () => {
     const world = new Workloads(only)
     world.create(deployments, web(1, { progressDeadlineSeconds: 30 }))
     expect(world.play("run 60s")).toMatchInlineSnapshot(
@@ -138,7 +138,7 @@ describe("a Deployment", () => {
     )
   })
 
-  it("does nothing while it is paused but follow its size", () => {
+  it("only scales while it is paused", () => {
     const world = deployed(2)
     expect(
       Workloads.plain(
@@ -170,7 +170,7 @@ describe("a Deployment", () => {
     `)
   })
 
-  it("keeps as many old ReplicaSets as its history allows", () => {
+  it("keeps old ReplicaSets up to revisionHistoryLimit", () => {
     const world = deployed(1, { revisionHistoryLimit: 1, strategy: { type: "Recreate" } })
     for (const name of ["nginx:2", "nginx:3", "nginx:4"]) {
       world.patch(`${deployments}/web`, image(name))

@@ -13,13 +13,16 @@ const failure = "ReplicaFailure"
 export const hasDeadline = ({ spec }: Deployment): boolean =>
   spec?.progressDeadlineSeconds !== undefined && spec.progressDeadlineSeconds !== 2 ** 31 - 1
 
-/** A condition that begins now. */
+/** A condition with both timestamps set to now. */
 export function condition(type: string, status: string, reason: string, message: string, now: Instant): Condition {
   const at = formatTime(now)
   return { type, status, lastUpdateTime: at, lastTransitionTime: at, reason, message }
 }
 
-/** Sets a condition: one with the same status and reason stays as it is, one with the same status keeps the time of its transition. */
+/**
+ * Sets a condition. One with the same status and reason is unchanged, and one with the same status keeps its
+ * lastTransitionTime.
+ */
 export function withCondition(conditions: readonly Condition[] | undefined, next: Condition): readonly Condition[] {
   const current = conditionIn(conditions, next.type)
   if (current?.status === next.status && current.reason === next.reason) return conditions ?? []
@@ -30,7 +33,7 @@ export function withCondition(conditions: readonly Condition[] | undefined, next
   return [...withoutCondition(conditions, next.type), { ...next, ...since }]
 }
 
-/** The counts that its ReplicaSets give, and whether enough Pods are available. */
+/** The replica counts from the ReplicaSets, and the Available condition. */
 export function countsOf(
   deployment: Deployment,
   all: readonly ReplicaSet[],
@@ -67,7 +70,10 @@ export function countsOf(
   }
 }
 
-/** The whole status of a roll-out: counts, and whether it is getting on. Upstream: progress.go's syncRolloutStatus. */
+/**
+ * The full rollout status: the counts and the Progressing and ReplicaFailure conditions. Upstream: progress.go's
+ * syncRolloutStatus.
+ */
 export function rolloutStatus(
   deployment: Deployment,
   all: readonly ReplicaSet[],
@@ -118,7 +124,7 @@ function withProgress(
   return conditions
 }
 
-/** All Pods are new, as many as wanted, and available. */
+/** Whether the desired number of Pods are updated and available, with no old ones left. */
 export function isComplete(deployment: Deployment, status: Status): boolean {
   const wanted = wantedBy(deployment)
   const { replicas = 0, updatedReplicas = 0, availableReplicas = 0, observedGeneration = 0 } = status
@@ -130,7 +136,7 @@ export function isComplete(deployment: Deployment, status: Status): boolean {
   )
 }
 
-/** Something got better since the last status: more new, fewer old, more ready, more available. */
+/** Whether there are more updated, ready or available Pods than in the last status, or fewer old ones. */
 export function isProgressing({ status = {} }: Deployment, next: Status): boolean {
   const old = ({ replicas = 0, updatedReplicas = 0 }: Status): number => replicas - updatedReplicas
   const more = (count: "updatedReplicas" | "readyReplicas" | "availableReplicas"): boolean =>
@@ -149,7 +155,7 @@ const deadlineOf = ({ spec }: Deployment, { lastUpdateTime }: Condition): Instan
   (((lastUpdateTime ? parseInstant(lastUpdateTime) : undefined) ?? 0) +
     (spec?.progressDeadlineSeconds ?? 0) * 1_000_000) as Instant
 
-/** When to look whether the roll-out is stuck; undefined where nothing is under way. */
+/** When to check the progress deadline; undefined if no rollout is in progress. */
 export function nextCheck(deployment: Deployment, status: Status): Instant | undefined {
   const current = conditionIn(status.conditions, progressing)
   if (
@@ -163,7 +169,7 @@ export function nextCheck(deployment: Deployment, status: Status): Instant | und
   return (deadlineOf(deployment, current) + 1_000_000) as Instant
 }
 
-/** Why Pods can't be made or deleted, as a ReplicaSet says it. */
+/** The ReplicaFailure condition of the first ReplicaSet that has one. */
 function failureIn(sets: readonly ReplicaSet[]): Condition | undefined {
   const found = sets.flatMap(({ status }) => conditionIn(status?.conditions, failure) ?? [])[0]
   return (
@@ -174,7 +180,10 @@ function failureIn(sets: readonly ReplicaSet[]): Condition | undefined {
   )
 }
 
-/** Notes on Progressing that a roll-out was paused or goes on; undefined where that is noted. Paused time counts against no deadline. */
+/**
+ * The conditions after recording a pause or resume on Progressing; undefined if it is already recorded. Paused time
+ * does not count towards the deadline.
+ */
 export function pauseNote(deployment: Deployment, now: Instant): readonly Condition[] | undefined {
   if (!hasDeadline(deployment)) return undefined
   const conditions = deployment.status?.conditions

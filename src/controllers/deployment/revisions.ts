@@ -12,7 +12,7 @@ const hashLabel = "pod-template-hash"
 const historyLengthMax = 2_000
 const nameLengthMax = 253
 
-/** Annotations of a Deployment that its ReplicaSets do not get. */
+/** Deployment annotations that are not copied to its ReplicaSets. */
 const ownAnnotations = [
   "kubectl.kubernetes.io/last-applied-configuration",
   revisionAnnotation,
@@ -24,11 +24,11 @@ const ownAnnotations = [
 
 type Template = NonNullable<ReplicaSet["spec"]>["template"]
 
-/** The ReplicaSet of the present template: the oldest, where there are several. */
+/** The ReplicaSet with the current template; the oldest if there are several. */
 export const newSetOf = (deployment: Deployment, sets: readonly ReplicaSet[]): ReplicaSet | undefined =>
   sets.toSorted(byAge).find(({ spec }) => isSameTemplate(spec?.template, deployment.spec?.template))
 
-/** Whether two templates differ in nothing but the label that tells them apart. */
+/** Whether two templates are equal, ignoring the pod-template-hash label. */
 export const isSameTemplate = (a: Template, b: Template): boolean => equalJson(bare(a), bare(b))
 
 function bare(template: Template): Json {
@@ -37,13 +37,13 @@ function bare(template: Template): Json {
   return { ...template, metadata: { ...metadata, labels: others } } as unknown as Json
 }
 
-/** "web-5d7f9c6b8d": long names make room for the hash. */
+/** For example "web-5d7f9c6b8d". Long names are truncated to fit the hash. */
 export const setName = (deployment: string, hash: string): string =>
   `${deployment.slice(0, nameLengthMax - hash.length - 1)}-${hash}`
 
 const byRevision = (a: ReplicaSet, b: ReplicaSet): number => Number((revisionOf(a) ?? 0n) - (revisionOf(b) ?? 0n))
 
-/** The number of the newest revision among them. Revisions have 64 bits. */
+/** The highest revision of these ReplicaSets. Revisions are 64-bit integers. */
 export const newestRevision = (sets: readonly ReplicaSet[]): bigint =>
   sets.map((set) => revisionOf(set) ?? 0n).reduce((newest, each) => (each > newest ? each : newest), 0n)
 
@@ -52,7 +52,10 @@ function revisionOf({ metadata }: Pick<ReplicaSet, "metadata">): bigint | undefi
   return text !== undefined && /^-?\d+$/.test(text) ? BigInt(text) : undefined
 }
 
-/** The annotations that the ReplicaSet of the present template gets: the Deployment's, and its revision. An older revision that comes back is kept in the history. */
+/**
+ * The annotations for the new ReplicaSet: the Deployment's, plus its revision. A reused ReplicaSet keeps its earlier
+ * revision in the history annotation.
+ */
 export function annotationsFor(
   deployment: Deployment,
   revision: bigint,
@@ -76,13 +79,13 @@ function historyWith(history: string, revision: string): string {
   return all.join()
 }
 
-/** What tells a ReplicaSet which size the Deployment had when it was scaled last. */
+/** The annotations that record the Deployment's size when a ReplicaSet was last scaled. */
 export const sizeAnnotations = (deployment: Deployment): Readonly<Record<string, string>> => ({
   [desiredAnnotation]: String(wantedBy(deployment)),
   [maxAnnotation]: String(wantedBy(deployment) + maxSurgeOf(deployment)),
 })
 
-/** A ReplicaSet for the present template, at the size that it may begin with. */
+/** A new ReplicaSet for the current template, at its initial size. */
 export function freshSet(
   deployment: Deployment,
   old: readonly ReplicaSet[],
@@ -114,7 +117,10 @@ export function freshSet(
   return { name, size, revision: String(revision), body }
 }
 
-/** Old ReplicaSets that the history has no room for, oldest revision first; whatever still has Pods, or has not been looked at, stays. */
+/**
+ * Old ReplicaSets beyond revisionHistoryLimit, oldest revision first. Those that still have Pods or an unobserved
+ * generation are kept.
+ */
 export function outdated(deployment: Deployment, old: readonly ReplicaSet[]): readonly ReplicaSet[] {
   const limit = deployment.spec?.revisionHistoryLimit
   if (limit === undefined || limit === 2 ** 31 - 1) return []

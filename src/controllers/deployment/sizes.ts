@@ -2,7 +2,7 @@ import { scaledIntOrPercent, type IntOrString } from "../../base/intorstring.ts"
 import type { Deployment } from "../../api/kinds/apps/deployment.ts"
 import type { ReplicaSet } from "../../api/kinds/apps/replica-set.ts"
 
-/** A ReplicaSet and the size that it is to have. */
+/** A ReplicaSet and its target size. */
 export interface Resize {
   readonly set: ReplicaSet
   readonly to: number
@@ -18,7 +18,10 @@ const isRolling = ({ spec }: Deployment): boolean => spec?.strategy?.type === "R
 export const total = (sets: readonly ReplicaSet[], of: (set: ReplicaSet) => number): number =>
   sets.reduce((sum, set) => sum + of(set), 0)
 
-/** How many Pods more than wanted there may be, and how many fewer: at least one of the two, or nothing could move. */
+/**
+ * Resolves maxSurge and maxUnavailable to numbers. If both are zero, maxUnavailable becomes 1 so that the rollout can
+ * progress.
+ */
 export function fenceposts(
   maxSurge: IntOrString,
   maxUnavailable: IntOrString,
@@ -45,7 +48,7 @@ export const maxUnavailableOf = (deployment: Deployment): number =>
 export const minAvailableOf = (deployment: Deployment): number =>
   isRolling(deployment) ? wantedBy(deployment) - maxUnavailableOf(deployment) : 0
 
-/** The size that the new ReplicaSet may have now: what is wanted, as far as the surge has room. */
+/** The size that the new ReplicaSet may have now: the desired replicas, limited by maxSurge. */
 export function newSizeOf(deployment: Deployment, all: readonly ReplicaSet[], size: number): number {
   const wanted = wantedBy(deployment)
   if (!isRolling(deployment)) return wanted
@@ -55,14 +58,14 @@ export function newSizeOf(deployment: Deployment, all: readonly ReplicaSet[], si
   return room <= 0 ? size : size + Math.min(room, wanted - size)
 }
 
-/** The next step up of a rolling update. */
+/** The next scale-up of a rolling update. */
 export function growNew(deployment: Deployment, all: readonly ReplicaSet[], set: ReplicaSet): readonly Resize[] {
   const [size, wanted] = [sizeOf(set), wantedBy(deployment)]
   const to = size > wanted ? wanted : newSizeOf(deployment, all, size)
   return to === size ? [] : [{ set, to }]
 }
 
-/** The next step down: first what is not healthy, then as many as those that are available allow. */
+/** The next scale-down: unhealthy replicas first, then as many as minimum availability allows. */
 export function shrinkOld(deployment: Deployment, newSet: ReplicaSet, old: readonly ReplicaSet[]): readonly Resize[] {
   if (total(old, sizeOf) === 0) return []
   const all = [...old, newSet]
@@ -81,7 +84,7 @@ export function shrinkOld(deployment: Deployment, newSet: ReplicaSet, old: reado
   return [...sizes].map(([set, to]) => ({ set, to }))
 }
 
-/** Takes from old ReplicaSets what is not available anyway, at most `max` Pods, from the oldest. */
+/** Removes up to `max` unavailable replicas from old ReplicaSets, oldest first. */
 export function withoutUnhealthy(old: readonly ReplicaSet[], max: number): readonly Resize[] {
   let left = max
   return old.toSorted(byAge).flatMap((set) => {
@@ -92,7 +95,10 @@ export function withoutUnhealthy(old: readonly ReplicaSet[], max: number): reado
   })
 }
 
-/** New sizes after the Deployment's own size changed: all to the only one, or in proportion while an update is under way. */
+/**
+ * New sizes after the Deployment was scaled. A single active ReplicaSet gets all replicas; during a rollout, they scale
+ * proportionally.
+ */
 export function rescale(
   deployment: Deployment,
   newSet: ReplicaSet | undefined,
@@ -119,7 +125,7 @@ function inProportion(deployment: Deployment, active: readonly ReplicaSet[]): re
     added += share
     return sizeOf(set) + share
   })
-  // What rounding left goes to the largest.
+  // The rounding remainder goes to the largest ReplicaSet.
   return sorted.map((set, i) => ({ set, to: i === 0 ? Math.max(0, (sizes[i] ?? 0) + toAdd - added) : (sizes[i] ?? 0) }))
 }
 
@@ -129,7 +135,7 @@ function proportionOf(set: ReplicaSet, deployment: Deployment, toAdd: number, ad
   return toAdd > 0 ? Math.min(fraction, toAdd - added) : Math.max(fraction, toAdd - added)
 }
 
-/** By how much a ReplicaSet grows when all grow as the Deployment did since it was scaled last. */
+/** A ReplicaSet's proportional share of the change in the Deployment's size since it was last scaled. */
 export function fractionOf(set: ReplicaSet, deployment: Deployment): number {
   const size = sizeOf(set)
   if (wantedBy(deployment) === 0) return -size
@@ -138,13 +144,13 @@ export function fractionOf(set: ReplicaSet, deployment: Deployment): number {
   return Math.round((size * (wantedBy(deployment) + maxSurgeOf(deployment))) / before) - size
 }
 
-/** A whole number of 32 bits that is not negative, in an annotation. */
+/** Parses an annotation as a non-negative 32-bit integer. */
 export function numberAt({ metadata }: Pick<ReplicaSet, "metadata">, annotation: string): number | undefined {
   const text = metadata.annotations?.[annotation] ?? ""
   return /^\+?\d+$/.test(text) && Number(text) < 2 ** 31 ? Number(text) : undefined
 }
 
-/** Older first, by name where they are of an age. */
+/** Sorts oldest first, then by name. */
 export function byAge(a: ReplicaSet, b: ReplicaSet): number {
   const [x, y] = [a.metadata.creationTimestamp ?? "", b.metadata.creationTimestamp ?? ""]
   return x === y ? (a.metadata.name < b.metadata.name ? -1 : 1) : x < y ? -1 : 1

@@ -7,13 +7,13 @@ import { minutes, type Micros } from "../../base/time.ts"
 import { involving } from "../../client/event-correlation.ts"
 import { readOf, settled, sources, type Controller, type Told, type View } from "../runtime/contract.ts"
 
-/** For so long a Pod may say that it is about to go. */
+/** How long a DisruptionTarget condition may stay true on a Pod that has not been deleted. */
 const patience = minutes(2)
 const type = "DisruptionTarget"
 
 /**
- * The part of the disruption controller that looks at Pods: takes back what one says of its end where nobody deletes it, as whoever wanted
- * to may have died; and tells of Pods that several budgets count, which nobody can evict.
+ * The Pod half of the disruption controller. Resets a stale DisruptionTarget condition, since the component that set it
+ * may have died before deleting the Pod. Also warns about Pods that match several budgets, which cannot be evicted.
  */
 export const disruptedPods: Controller = {
   name: "disrupted-pods",
@@ -80,7 +80,10 @@ function shared({ metadata }: Pod, { metadata: { name: budget } }: DisruptionBud
   }
 }
 
-/** Since when a Pod that lives says that it is about to go; undefined for one that does not, or has it from its kubelet, which may take its time. */
+/**
+ * When a live Pod's DisruptionTarget condition became true. Undefined if it has none, or if the kubelet set it, since
+ * the kubelet may take longer.
+ */
 function markedAt(pod: Pod | undefined): Instant | undefined {
   const { phase, conditions = [] } = pod?.status ?? {}
   if (!pod || pod.metadata.deletionTimestamp || phase === "Succeeded" || phase === "Failed") return undefined

@@ -29,7 +29,7 @@ const owned: Readonly<Record<string, Source>> = {
   StatefulSet: "statefulSets",
 }
 
-/** The calls do not say what controllers want: here the first wants all that was expected. */
+/** The recorded calls omit the controllers' replica counts, so the first controller gets the whole expected count. */
 function deskFor({ arguments: { pods = [] }, results: [replicas] }: Call): Desk | undefined {
   const desk = new Desk(disruption)
   const owners = new Map(pods.flatMap((pod) => (controllerOf(pod) ? [[controllerOf(pod)?.uid, pod] as const] : [])))
@@ -75,7 +75,7 @@ describeTable("disruption", (cases) => {
   test.each(stale)("%s", (_id, { pod, wantConditions = [] }) => {
     const desk = new Desk(disruptedPods)
     desk.put("pods", pod)
-    // The tables are of a November, the desk of a January.
+    // The tables were recorded in November, and the harness's clock starts in January.
     desk.now = minutes(365 * 24 * 60)
     const { status } = (bodyOf(desk.look(keyOf(pod as ApiObject))) ?? pod) as Pod
     expect(status?.conditions ?? []).toMatchObject(wantConditions)

@@ -35,11 +35,11 @@ const statusOf = (world: Workloads): object => ({
 
 describe("the disruption controller", () => {
   it.each([
-    ["a number that must stay", { minAvailable: 2 }, { disruptionsAllowed: 1, desiredHealthy: 2 }],
-    ["a share that must stay", { minAvailable: "50%" }, { disruptionsAllowed: 1, desiredHealthy: 2 }],
-    ["a number that may be missing", { maxUnavailable: 2 }, { disruptionsAllowed: 2, desiredHealthy: 1 }],
-    ["nothing to spare", { maxUnavailable: 0 }, { disruptionsAllowed: 0, desiredHealthy: 3 }],
-  ])("counts against %s", (_what, spec, expected) => {
+    ["an integer minAvailable", { minAvailable: 2 }, { disruptionsAllowed: 1, desiredHealthy: 2 }],
+    ["a percentage minAvailable", { minAvailable: "50%" }, { disruptionsAllowed: 1, desiredHealthy: 2 }],
+    ["an integer maxUnavailable", { maxUnavailable: 2 }, { disruptionsAllowed: 2, desiredHealthy: 1 }],
+    ["maxUnavailable 0", { maxUnavailable: 0 }, { disruptionsAllowed: 0, desiredHealthy: 3 }],
+  ])("computes the status for %s", (_what, spec, expected) => {
     const allowed = { status: expected.disruptionsAllowed > 0 ? "True" : "False" }
     expect(statusOf(shop(spec))).toMatchObject({
       currentHealthy: 3,
@@ -50,7 +50,7 @@ describe("the disruption controller", () => {
     })
   })
 
-  it("lets one Pod go, and the next one when another is ready in its place", () => {
+  it("allows one eviction, and the next once a replacement Pod is ready", () => {
     const world = shop({ minAvailable: 2 })
     const goes = /delete|going true/
     expect(evict(world)).toMatch(goes)
@@ -62,7 +62,7 @@ describe("the disruption controller", () => {
     expect(evict(world)).toMatch(goes)
   })
 
-  it("counts a Pod again that was promised to go and is still there", () => {
+  it("counts a disrupted Pod as healthy again if it is not deleted in time", () => {
     const world = shop({ minAvailable: 2 })
     const [name = ""] = world.pods
     const status = { ...statusOf(world), disruptionsAllowed: 0, disruptedPods: { [name]: "2026-01-01T11:58:30Z" } }

@@ -28,13 +28,13 @@ import {
 } from "../runtime/contract.ts"
 import { expectedOf, type Expected } from "./expected.ts"
 
-/** A Pod that was promised to go and has not gone by then counts again. */
+/** A Pod in disruptedPods that has not been deleted after this long counts as healthy again. */
 const deletionTimeout = minutes(2)
 const kind = { apiVersion: "policy/v1", kind: "PodDisruptionBudget" }
 
 /**
- * The disruption controller: counts the Pods of a budget, and says how many of them may be evicted; the API server asks that before it
- * evicts one. Woken by its budgets and by every change of a Pod that one of them counts. Upstream: pkg/controller/disruption.
+ * The disruption controller: counts a budget's Pods and computes how many may be evicted, which the API server checks
+ * on each eviction. Woken by changes to budgets and to the Pods that they select. Upstream: pkg/controller/disruption.
  */
 export const disruption: Controller = {
   name: "disruption",
@@ -106,7 +106,7 @@ function count(
   }
 }
 
-/** Those that were promised to go, are still there, and may still go. */
+/** The entries of disruptedPods that have not timed out and whose Pods are not being deleted yet. */
 function promisedOf(
   { status }: DisruptionBudget,
   pods: readonly Pod[],
@@ -141,12 +141,12 @@ function statusOf(
   return withAllowedCondition(next, formatTime(now))
 }
 
-/** Ready Pods that nobody has deleted or promised to delete. */
+/** The number of ready Pods that are neither being deleted nor in disruptedPods. */
 export const healthyOf = (pods: readonly Pod[], promised: Readonly<Record<string, string>>): number =>
   pods.filter((pod) => !pod.metadata.deletionTimestamp && promised[pod.metadata.name] === undefined && isReady(pod))
     .length
 
-/** Nobody is to be evicted while the count is not known. */
+/** Allows no disruptions while the expected count is unknown. */
 function fail(budget: DisruptionBudget, why: string, { instant }: View, events: readonly Told[]): Plan {
   const status = { currentHealthy: 0, desiredHealthy: 0, expectedPods: 0, ...budget.status, disruptionsAllowed: 0 }
   const next = withCondition(status, { status: "False", reason: "SyncFailed", message: why }, formatTime(instant))
@@ -182,7 +182,10 @@ const statusWrite = (budget: DisruptionBudget, status: BudgetStatus) =>
     sees: { source: "podDisruptionBudgets" },
   }) as const
 
-/** Pods that were promised to go and stay. (Upstream says the namespace twice where it means the budget's name, too.) */
+/**
+ * Events for disrupted Pods that were not deleted in time. Like upstream, the message has the namespace in place of the
+ * budget's name.
+ */
 const overdue = (
   { metadata: { namespace }, status }: DisruptionBudget,
   pods: readonly Pod[],

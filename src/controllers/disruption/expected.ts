@@ -5,13 +5,13 @@ import { scaledIntOrPercent } from "../../base/intorstring.ts"
 import { refusal, success, type Result } from "../../base/result.ts"
 import type { Source, View } from "../runtime/contract.ts"
 
-/** What a budget's Pods should be. */
+/** The expected counts for a budget. */
 export interface Expected {
-  /** Pods that there should be. */
+  /** The expected number of Pods. */
   readonly count: number
-  /** Healthy ones that there must be. */
+  /** The number that must be healthy. */
   readonly healthy: number
-  /** Pods without a controller, which a share can't count. */
+  /** The number of Pods without a controller, which a percentage cannot account for. */
   readonly unmanaged: number
 }
 
@@ -21,7 +21,10 @@ interface Scale {
   readonly replicas: number
 }
 
-/** A whole number of Pods that must stay is taken as it is; for all else whoever controls the Pods is asked how many it wants. */
+/**
+ * An integer minAvailable is used as it is. Everything else is relative to the desired replicas of the Pods'
+ * controllers.
+ */
 export function expectedOf(
   { spec = {} }: DisruptionBudget,
   pods: readonly Pod[],
@@ -60,7 +63,7 @@ function wantedOf(pods: readonly Pod[], view: Pick<View, "get">): Result<Omit<Ex
   return success({ count: [...scales.values()].reduce((sum, each) => sum + each, 0), unmanaged })
 }
 
-/** Kinds that control Pods and have no number of them to be asked for. */
+/** Pod controller kinds without a scale subresource. */
 const unscaled: Readonly<Record<string, string>> = { DaemonSet: "daemonsets.apps", Job: "jobs.batch" }
 
 const scaled: Readonly<Record<string, Source>> = {
@@ -69,7 +72,7 @@ const scaled: Readonly<Record<string, Source>> = {
   StatefulSet: "statefulSets",
 }
 
-/** Of a ReplicaSet that a Deployment controls, the Deployment's. */
+/** The scale of a Pod's controller. For a ReplicaSet owned by a Deployment, the Deployment's. */
 function scaleOf(pod: Pod, view: Pick<View, "get">): Result<Scale> {
   const { kind = "" } = controllerOf(pod) ?? {}
   if (unscaled[kind]) return refusal(`${unscaled[kind]} does not implement the scale subresource`)

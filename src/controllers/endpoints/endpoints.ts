@@ -35,9 +35,9 @@ const component = "endpoint-controller"
 const overCapacity = "endpoints.kubernetes.io/over-capacity"
 
 /**
- * The endpoints controller: the older form of a Service's endpoints, one object of the Service's name. Woken by Services, by Pods whose
- * address, readiness, deletion or labels change, and by Endpoints that somebody deletes; not by what somebody writes into them. When it
- * begins it also looks at every Endpoints there is, and deletes those whose Service is gone.
+ * The endpoints controller: maintains the legacy Endpoints object of each Service. Woken by Services, by changes to a
+ * Pod's address, readiness, deletion or labels, and by deletions (but not edits) of Endpoints. At startup it also
+ * deletes Endpoints whose Service is gone.
  */
 export const endpoints: Controller = {
   name: "endpoints",
@@ -62,7 +62,7 @@ export const endpoints: Controller = {
   },
 }
 
-/** The Service is gone: its Endpoints go too, and what is known of it. */
+/** The Service is gone: deletes its Endpoints and forgets its trigger times. */
 function leftover(key: string, view: View): Plan {
   const present = view.get<Endpoints>("endpoints", key)
   if (!present && view.memory(key) === undefined) return settled
@@ -130,7 +130,7 @@ function isCurrent({ subsets = [], metadata }: Endpoints, wanted: readonly Subse
   )
 }
 
-/** The Pods that are in another subset than before, or have another readiness. */
+/** The Pods whose subset or readiness has changed. */
 function movedPods(
   pods: readonly Pod[],
   before: readonly Subset[],
@@ -146,7 +146,7 @@ function movedPods(
   return podsBehind(moved, view)
 }
 
-/** The addresses of the Pods that only one of two lists has. Successive lists mostly differ in one short run. */
+/** The addresses of Pods that are in only one of the two lists. Successive lists usually differ in one short range. */
 function inOneOf(before: readonly Address[], now: readonly Address[]): readonly Address[] {
   const shorter = Math.min(before.length, now.length)
   let [head, tail] = [0, 0]

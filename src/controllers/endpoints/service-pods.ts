@@ -13,7 +13,10 @@ export type ServicePort = NonNullable<ServiceSpec["ports"]>[number]
 
 export const headlessLabel = "service.kubernetes.io/headless"
 
-/** Whether controllers keep this Service's endpoints: without a selector somebody else does, and an ExternalName has none. */
+/**
+ * Whether the controllers manage this Service's endpoints. Without a selector they are managed externally, and an
+ * ExternalName has none.
+ */
 export const hasOwnEndpoints = (service: Service): boolean =>
   service.spec?.type !== "ExternalName" && selectorOf(service) !== undefined
 
@@ -37,8 +40,9 @@ const servicesOf = (pod: Pod, view: View): readonly string[] =>
     .map(keyOf)
 
 /**
- * The Services whose endpoints a change of a Pod may change: its address, readiness or deletion matter to those that select it, its
- * labels and host name to those that did or do so now. Nothing else of a Pod wakes anybody. Upstream: endpointslice's GetPodUpdateProjectionKey.
+ * The Services whose endpoints a Pod change may affect. A change of address, readiness or deletion affects those that
+ * select the Pod; a change of labels or hostname affects those that select it now or did before. Other changes are
+ * ignored. Upstream: endpointslice's GetPodUpdateProjectionKey.
  */
 export function servicesConcerned({ object, before }: Pick<Seen, "object" | "before">, view: View): readonly string[] {
   const [now, old] = [object as Pod | undefined, before as Pod | undefined]
@@ -50,7 +54,6 @@ export function servicesConcerned({ object, before }: Pick<Seen, "object" | "bef
   return isChanged ? [...new Set([...mine, ...theirs])] : symmetricDifference(mine, theirs)
 }
 
-/** Those in one of two lists only. */
 export const symmetricDifference = (a: readonly string[], b: readonly string[]): readonly string[] => [
   ...a.filter((each) => !b.includes(each)),
   ...b.filter((each) => !a.includes(each)),
@@ -63,7 +66,7 @@ const isNews = (old: Pod, now: Pod): boolean =>
 const addressesIn = ({ status }: Pod): readonly string[] => (status?.podIPs ?? []).map(({ ip }) => ip)
 const naming = ({ metadata, spec }: Pod): Json => [metadata.labels ?? {}, spec?.hostname ?? "", spec?.subdomain ?? ""]
 
-/** Whether a Pod belongs among endpoints: one that has ended does not, nor one without an address. */
+/** Whether a Pod should be listed as an endpoint. Terminated Pods and Pods without an IP are not. */
 export function hasEndpoint({ metadata, status }: Pod, includeTerminating: boolean): boolean {
   if (status?.phase === "Failed" || status?.phase === "Succeeded") return false
   if (!status?.podIP && !status?.podIPs?.length) return false
@@ -78,7 +81,7 @@ export function addressesOf(pod: Pod, family: 4 | 6): readonly string[] {
   })
 }
 
-/** The port of a Pod that a Service's port leads to: a number as it is, a name among the ports of its containers and sidecars. */
+/** Resolves a Service port's targetPort for a Pod. A name is looked up in the ports of its containers and sidecars. */
 export function targetOf(
   pod: Pick<Pod, "spec">,
   { targetPort, protocol = "TCP" }: Pick<ServicePort, "targetPort" | "protocol">,
@@ -90,7 +93,7 @@ export function targetOf(
     .find((port) => port.name === targetPort && (port.protocol ?? "TCP") === protocol)?.containerPort
 }
 
-/** The name by which DNS knows a Pod of this Service, if it has one. */
+/** The Pod's DNS hostname in this Service, if it has one. */
 export const hostnameFor = ({ spec, metadata }: Pod, service: ApiObject): string | undefined =>
   spec?.hostname && spec.subdomain === service.metadata.name && service.metadata.namespace === metadata.namespace
     ? spec.hostname
@@ -109,7 +112,7 @@ interface Referring {
   readonly targetRef?: { readonly namespace?: string; readonly name?: string; readonly uid?: string }
 }
 
-/** The existing Pods that endpoints refer to, each once, in the order of their names. */
+/** The distinct existing Pods that endpoints refer to, sorted by name. */
 export function podsBehind(endpoints: readonly Referring[], view: View): readonly Pod[] {
   const pods = endpoints.flatMap(({ targetRef }) => {
     const pod = view.get<Pod>("pods", `${targetRef?.namespace}/${targetRef?.name}`)

@@ -22,19 +22,19 @@ export type Subset = NonNullable<Endpoints["subsets"]>[number]
 export type Address = NonNullable<Subset["addresses"]>[number]
 type Port = NonNullable<Subset["ports"]>[number]
 
-/** An Endpoints object holds no more addresses. */
+/** The maximum number of addresses in an Endpoints object. */
 const capacity = 1_000
 
 /**
- * The subsets of a Service's Endpoints: addresses that share all their ports stand together. Upstream orders subsets and ports by a
- * hash; here they follow the order of the Pods, and then the Service's.
+ * The subsets of a Service's Endpoints, grouping addresses that have the same ports. Upstream orders subsets and ports
+ * by a hash; here they follow Pod order, then the Service's port order.
  */
 export function subsetsOf(service: Service, pods: readonly Pod[]): readonly Subset[] {
   const byPort = groupBy(listsOf(service)(pods), ({ label }) => portKey(label))
   const subsets: (Members & { readonly ports: Port[] })[] = []
   for (const key of portKeysInOrder(service, pods, byPort.size)) {
     const ofPort = byPort.get(key) ?? []
-    // The addresses are frozen already, so freezing the list spares the request a walk over them.
+    // The addresses are already frozen, so freezing the list saves the request from traversing them.
     const addresses = (ready: boolean): readonly Address[] =>
       Object.freeze(ofPort.find(({ label }) => label.ready === ready)?.items ?? [])
     const members: Members = { ready: addresses(true), notReady: addresses(false) }
@@ -58,7 +58,7 @@ interface Members {
   readonly notReady: readonly Address[]
 }
 
-/** Names the list of the ready, or the not ready, addresses that serve one port. */
+/** Identifies the list of ready or not-ready addresses for one port. */
 interface ListLabel {
   readonly port: Port | undefined
   readonly ready: boolean
@@ -70,7 +70,7 @@ const portKeysOf = derivedInContext((service: Service, pod: Pod) =>
   entriesOf(service, pod).map(([label]) => portKey(label)),
 )
 
-/** The `count` ports in the order in which the Pods first have them. The first Pod usually has them all. */
+/** The `count` ports in order of first appearance among the Pods. The first Pod usually has them all. */
 function portKeysInOrder(service: Service, pods: readonly Pod[], count: number): ReadonlySet<string> {
   const keys = new Set<string>()
   for (const pod of pods) {
@@ -104,7 +104,7 @@ const areSame = (a: readonly Address[], b: readonly Address[]): boolean =>
 const listIn = <T>(name: string, list: readonly T[]): Record<string, readonly T[]> =>
   list.length > 0 ? { [name]: list } : {}
 
-/** A Pod's address in the first family of the Service; undefined where it has none. */
+/** A Pod's address in the Service's primary IP family; undefined if it has none. */
 export function addressFor(service: Service, pod: Pod): Address | undefined {
   const [ip] = addressesOf(pod, familyOf(service, pod))
   if (ip === undefined) return undefined
@@ -124,7 +124,7 @@ function familyOf({ spec }: Service, pod: Pod): 4 | 6 {
   return address?.includes(":") ? 6 : 4
 }
 
-/** The ports of a Pod's subset; a headless Service may have none, and its addresses stand all the same. */
+/** The ports of a Pod's subset. A headless Service may have none, and its addresses are still listed. */
 function portsFor(service: Service, pod: Pod): readonly (Port | undefined)[] {
   const ports = service.spec?.ports ?? []
   if (ports.length === 0) return isHeadless(service) ? [undefined] : []
@@ -139,7 +139,9 @@ export const portOf = (
   port: number,
 ): Port => ({ ...(name ? { name } : {}), port, protocol, ...(appProtocol === undefined ? {} : { appProtocol }) })
 
-/** At most a thousand addresses: ready ones first, from each subset in proportion. Undefined where all have room. */
+/**
+ * Truncates to 1,000 addresses, ready ones first and proportionally across subsets. Returns undefined if they all fit.
+ */
 export function truncated(subsets: readonly Subset[]): readonly Subset[] | undefined {
   const count = (of: "addresses" | "notReadyAddresses"): number =>
     subsets.reduce((sum, subset) => sum + (subset[of]?.length ?? 0), 0)

@@ -11,7 +11,7 @@ interface Transition {
   readonly at: string
 }
 
-/** When the Service and each Pod last changed in a way that endpoints show, as far as a controller has seen. */
+/** The last endpoint-relevant change times of a Service and its Pods that a controller has seen. */
 export interface TriggerTimes {
   readonly service: string
   /** In the order of their names. */
@@ -29,8 +29,8 @@ const transitionOf = ({ metadata, status }: Pod): Transition =>
   })
 
 /**
- * The time that the endpoints' annotation names: the earliest change since the last sync, the Service's creation at the
- * first sync, and none if nothing changed. `pods` are in the order of their names. Upstream: TriggerTimeTracker.
+ * The value of the trigger time annotation: the earliest change since the last sync, the Service's creation at the
+ * first sync, or none if nothing changed. `pods` must be sorted by name. Upstream: TriggerTimeTracker.
  */
 export function triggerTime(
   service: Service,

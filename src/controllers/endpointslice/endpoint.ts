@@ -11,7 +11,7 @@ export type Port = NonNullable<EndpointSlice["ports"]>[number]
 
 export const zoneOf = ({ metadata }: Node): string => metadata.labels?.["topology.kubernetes.io/zone"] ?? ""
 
-/** A Pod as an endpoint. One on its way out is never ready, but may still be serving. */
+/** Converts a Pod to an endpoint. A terminating Pod is not ready, but may still be serving. */
 export function endpointOf(pod: Pod, node: Node | undefined, service: Service, addressType: string): Endpoint {
   const serving = isReady(pod)
   const terminating = pod.metadata.deletionTimestamp !== undefined
@@ -28,7 +28,10 @@ export function endpointOf(pod: Pod, node: Node | undefined, service: Service, a
   }
 }
 
-/** The ports of a Pod behind a Service, in the Service's order; those whose name no container has are left out. (Upstream orders them by a hash.) */
+/**
+ * A Pod's ports for a Service, in the Service's order (upstream orders them by a hash). Named ports that no container
+ * has are omitted.
+ */
 export function portsOf(service: Service, pod: Pick<Pod, "spec">): readonly Port[] {
   const ports = service.spec?.ports ?? []
   if (ports.length === 0 && isHeadless(service)) return []
@@ -40,12 +43,12 @@ export function portsOf(service: Service, pod: Pick<Pod, "spec">): readonly Port
   })
 }
 
-/** What tells endpoints apart. Upstream: endpointslice's EndpointSet. */
+/** The identity of an endpoint. Upstream: endpointslice's EndpointSet. */
 export const hashOf = derived(({ addresses, hostname = "", targetRef }: Endpoint): string =>
   JSON.stringify([addresses.toSorted(), hostname, targetRef?.namespace ?? "", targetRef?.name ?? ""]),
 )
 
-/** Whether endpoints of the same hash say the same; hints apart. */
+/** Whether two endpoints with the same hash are equal, ignoring hints. */
 export function saysTheSame(a: Endpoint, b: Endpoint): boolean {
   const facts = ({ nodeName, zone, conditions = {}, targetRef }: Endpoint): Json => {
     const { resourceVersion: _revision, ...target } = targetRef ?? {}

@@ -14,10 +14,10 @@ import { addressTypes, endpointSlice, serviceKeyOf } from "./endpointslice.ts"
 import { withHints } from "./hints.ts"
 import { isSamePlaceholder, manager } from "./slices.ts"
 
-/** A column, of the type that its reader knows. */
+/** Reads a column as the type that the caller expects. */
 const given = <T>(value: Row, field: string): T => value[field] as unknown as T
 
-/** The tables' objects have no uid, and ports come in no order that matters. */
+/** Drops empty uids, because the tables' objects have none. Ports are compared in any order. */
 const said = (value: unknown): Json =>
   JSON.parse(
     JSON.stringify(value ?? null, (key, field: unknown) => (key === "uid" && field === "" ? undefined : field)),
@@ -28,7 +28,7 @@ const sorted = (list: readonly unknown[] | undefined): readonly Json[] =>
 const sameSet = (a: readonly unknown[] | undefined, b: readonly unknown[] | undefined): boolean =>
   equalJson(sorted(a), sorted(b))
 
-/** Verdicts by upstream's test; undefined for rows that no function here answers. */
+/** One check per upstream test. It returns undefined for rows that do not apply here. */
 const judges: Judges = {
   TestPodToEndpoint: (value) =>
     same(
@@ -80,7 +80,7 @@ function findsPort(value: Row): boolean {
   return given<boolean>(value, "pass") ? found === given<number>(value, "expected") : found === undefined
 }
 
-/** There a slice has a key whoever manages it; here only those of the controller lead to a Service. */
+/** Upstream computes a key for any slice. Here only this controller's slices have one, so the label is added. */
 function keyOfSlice(value: Row): boolean {
   const { metadata } = { metadata: { name: "" }, ...given<Partial<EndpointSlice>>(value, "endpointSlice") }
   const [key = ""] = serviceKeyOf({
@@ -89,7 +89,7 @@ function keyOfSlice(value: Row): boolean {
   return key === given<string>(value, "expectedKey")
 }
 
-/** Slices without names get them, as stored ones have. */
+/** Gives the slices names, as stored slices have. */
 function hints(value: Row): boolean {
   const list = (field: string): readonly Draft[] =>
     (given<readonly Draft[] | undefined>(value, field) ?? []).map((slice, i) => ({
@@ -111,7 +111,7 @@ function hints(value: Row): boolean {
   )
 }
 
-/** The node and the Pod of upstream's fixture. */
+/** Checks a row against the node and Pod of upstream's fixture. */
 function reconcilesOnePod(value: Row): boolean {
   const desk = new Desk(endpointSlice)
   const service = given<Service>(value, "service")
@@ -150,7 +150,9 @@ function syncs(value: Row): boolean {
   )
 }
 
-/** Upstream's Pods have one address, or, for a cluster of two families, one of each; the table does not say which. */
+/**
+ * Upstream's Pods have one IP, or one per family in a dual-stack cluster. The table omits them, so they are built here.
+ */
 function familyOfAddress(value: Row): boolean {
   const service = { metadata: { name: "" }, ...given<Partial<Service>>(value, "service") } as Service
   const ips = given<readonly string[]>(value, "ipFamilies").map((family) => ({
@@ -231,7 +233,10 @@ function staysWithinCapacity(value: Row): boolean {
   )
 }
 
-/** Upstream's tests that nothing here answers: hints by CPUs and mirrored slices are not simulated, the others count calls or compare its own fixtures. */
+/**
+ * Upstream tests that do not apply here. CPU-based hints and mirrored slices are not covered, and the rest count calls
+ * or compare upstream's own fixtures.
+ */
 const unanswered = {
   notSimulated: [
     "TestAddHints",

@@ -26,7 +26,7 @@ const podOf = (name: string, labels: object = { app: "web" }): object => ({
   spec: { containers: [{ name: "web", image: "nginx", ports: [{ name: "http", containerPort: 8080 }] }] },
 })
 
-/** A cluster without kubelets: the test gives Pods their addresses. */
+/** A cluster without kubelets. The test assigns the Pod IPs. */
 class Lab {
   readonly world = new Workloads()
 
@@ -80,7 +80,7 @@ class Lab {
 }
 
 describe("the endpoints of a Service", () => {
-  it("begin as one empty slice, follow its Pods' readiness, and outlive a deletion until the Pod has ended", () => {
+  it("start as one empty slice, follow Pod readiness, and keep a terminating Pod until it has terminated", () => {
     const lab = new Lab()
     lab.world.create(services, web)
     expect(lab.slices).toEqual([": "])
@@ -95,7 +95,7 @@ describe("the endpoints of a Service", () => {
     expect(lab.endpoints).toBe("10.244.0.10; not ready none")
   })
 
-  it("lose a Pod whose labels change, and all of them with the selector or the Service", () => {
+  it("drop a Pod whose labels change, and all Pods when the selector changes or the Service is deleted", () => {
     const lab = new Lab()
     lab.world.create(services, web)
     lab.pod("a", "10.244.0.9")
@@ -110,7 +110,7 @@ describe("the endpoints of a Service", () => {
     expect(lab.world.object("endpoints/default/web")).toBeUndefined()
   })
 
-  it("are made by nobody for an ExternalName, nor without a selector", () => {
+  it("are not created for an ExternalName Service or one without a selector", () => {
     const lab = new Lab()
     lab.world.create(services, {
       ...web,
@@ -121,7 +121,7 @@ describe("the endpoints of a Service", () => {
     expect(lab.slices).toEqual([])
   })
 
-  it("come back where somebody deletes their objects", () => {
+  it("are recreated after their objects are deleted", () => {
     const lab = new Lab()
     lab.world.create(services, web)
     lab.pod("a", "10.244.0.9")
@@ -157,7 +157,7 @@ describe("slices", () => {
   const sizes = (list: readonly { readonly endpoints?: readonly unknown[] }[]): number[] =>
     list.map(({ endpoints = [] }) => endpoints.length)
 
-  it("hold a hundred each, and endpoints stay where they are", () => {
+  it("hold up to 100 endpoints each, and endpoints never move between them", () => {
     const first = changesOf(service, "IPv4", [groupOf(250)], [])
     expect(sizes(first.create)).toEqual([100, 100, 50])
     const existing = stored(first.create)
@@ -176,7 +176,7 @@ describe("slices", () => {
     ])
   })
 
-  it("are removed one by one as their endpoints go, but the last stays as an empty one", () => {
+  it("are deleted as they become empty, except the last, which stays as a placeholder", () => {
     const existing = stored(changesOf(service, "IPv4", [groupOf(150)], []).create)
     const fewer = changesOf(service, "IPv4", [groupOf(100)], existing)
     expect([fewer.create.length, fewer.update.length, fewer.remove.map(({ metadata }) => metadata.name)]).toEqual([

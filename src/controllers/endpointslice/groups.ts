@@ -20,8 +20,8 @@ interface Label {
 type Sorter = (pods: readonly Pod[]) => readonly Labelled<Label, Endpoint>[]
 
 /**
- * A Service's endpoints of one address type, by the ports that they have: a port's name may lead to another number in
- * another Pod. Groups and endpoints are in the order of the Pods' names.
+ * A Service's endpoints of one address type, grouped by their ports, since a named port may resolve differently in each
+ * Pod. Groups and endpoints are sorted by Pod name.
  */
 export function groupsOf(
   service: Service,
@@ -39,7 +39,7 @@ export function groupsOf(
 
 /**
  * An endpoint is computed once for each version of its Pod, so successive slices share the unchanged ones. All are
- * computed again when a Node comes, goes or changes its zone.
+ * recomputed when a Node is added, is deleted or changes its zone.
  */
 const sorterFor = derived((service: Service) =>
   memoised((addressType) => {

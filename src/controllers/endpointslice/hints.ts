@@ -8,10 +8,10 @@ import type { Changes, Draft } from "./changes.ts"
 const close = ["PreferClose", "PreferSameZone", "PreferSameNode"]
 
 /**
- * Adds to ready endpoints for whom they are meant, where the Service's trafficDistribution prefers near ones; takes hints away where it
- * does not. Slices that would stay as they are are written where their hints are wrong. The annotation
- * `service.kubernetes.io/topology-mode: Auto`, which deals endpoints over zones by their CPUs, is not simulated: it gives no hints.
- * Upstream: endpointslice's trafficdist.
+ * Adds topology hints to ready endpoints if the Service's trafficDistribution prefers nearby ones, and removes them
+ * otherwise. Slices with stale hints are updated even if nothing else changed. The annotation
+ * `service.kubernetes.io/topology-mode: Auto`, which distributes endpoints over zones by CPU, is not simulated and
+ * gives no hints. Upstream: endpointslice's trafficdist.
  */
 export function withHints(
   service: Pick<Service, "spec">,
@@ -35,7 +35,7 @@ const hasStaleHints = derivedInContext(({ spec }: Pick<Service, "spec">, { endpo
 const isPreferred = (distribution: string | undefined): boolean =>
   distribution !== undefined && close.includes(distribution)
 
-/** An endpoint that is not ready keeps what it had while hints are given at all. */
+/** An endpoint that is not ready keeps its existing hints, as long as hints are enabled. */
 function isStale(endpoint: Endpoint, distribution: string | undefined): boolean {
   const hinted = hint(endpoint, distribution)
   return hinted !== endpoint && !equalJson((endpoint.hints ?? {}) as Json, (hinted.hints ?? {}) as Json)

@@ -6,8 +6,8 @@ import { hashOf, saysTheSame, type Endpoint } from "./endpoint.ts"
 type Index = Map<string, readonly Endpoint[]>
 
 /**
- * Compares the desired endpoints with those that slices list, and looks only at what changed since the last comparison.
- * It is a cache: a new one gives the same answers.
+ * Compares the desired endpoints with those in the slices, examining only what changed since the last comparison. It is
+ * only a cache: a new instance gives the same results.
  */
 export class Ledger {
   readonly #desired: Index = new Map()
@@ -33,7 +33,7 @@ export class Ledger {
     return this.#desired.get(hash)?.[0]
   }
 
-  /** Those of the last comparison's desired endpoints that are not listed as they should be, in their order. */
+  /** The desired endpoints that the last comparison found missing or outdated, in order. */
   unsettledEndpoints(desired: readonly Endpoint[]): readonly Endpoint[] {
     return [...this.#unsettled]
       .flatMap((hash) => this.#desired.get(hash) ?? [])

@@ -11,7 +11,7 @@ import { hashOf, saysTheSame, type Endpoint, type Port } from "./endpoint.ts"
 import { withHints } from "./hints.ts"
 import { Ledger } from "./ledger.ts"
 
-/** Endpoints in one slice: kube-controller-manager's --max-endpoints-per-slice. */
+/** The maximum endpoints per slice: kube-controller-manager's --max-endpoints-per-slice. */
 const endpointsMax = 100
 
 export const serviceLabel = "kubernetes.io/service-name"
@@ -19,9 +19,10 @@ export const manager = { label: "endpointslice.kubernetes.io/managed-by", name: 
 const reserved = [serviceLabel, manager.label, headlessLabel]
 
 /**
- * What to write so that the slices of one address type hold these endpoints, touching as few as can be: endpoints stay where they are,
- * new ones fill slices that are written anyway, then one that has room, then new ones; what would be removed is written over instead.
- * A Service without endpoints keeps one empty slice. Upstream: endpointslice's Reconciler.
+ * The writes that make the slices of one address type hold these endpoints, touching as few slices as possible.
+ * Existing endpoints stay in place. New ones go into slices that are already being updated, then into one with enough
+ * room, then into new slices. A delete and a create are merged into an update. A Service without endpoints keeps one
+ * empty slice. Upstream: endpointslice's Reconciler.
  */
 export function changesOf(
   service: Service,
@@ -63,7 +64,7 @@ const hashesIn = derived(({ endpoints = [] }: EndpointSlice): ReadonlySet<string
 
 const ledgersOf = derived<Service, (typeAndPorts: string) => Ledger>(() => memoised(() => new Ledger(), 100))
 
-/** A slice whose endpoints are being decided. */
+/** A slice that is being filled with endpoints. */
 interface Filling {
   readonly slice: EndpointSlice | undefined
   readonly labels: Readonly<Record<string, string>>
@@ -75,7 +76,9 @@ function pack(service: Service, type: string, { ports, endpoints }: Group, slice
   const ledger = ledgersOf(service)(`${type} ${portsKey(ports)}`)
   const unsettled = ledger.compare(endpoints, slices)
   const left = new Map(ledger.unsettledEndpoints(endpoints).map((endpoint) => [hashOf(endpoint), endpoint]))
-  /** The desired form of the endpoints that stay in a slice. One that two slices list stays in the first. */
+  /**
+   * The desired versions of the endpoints that stay in a slice. An endpoint listed in two slices stays in the first.
+   */
   const keptIn = (slice: EndpointSlice): Endpoint[] => {
     const hashes = (slice.endpoints ?? []).map(hashOf)
     const kept = hashes.flatMap((hash) => (unsettled.has(hash) ? left.get(hash) : ledger.desired(hash)) ?? [])
@@ -130,7 +133,7 @@ function pack(service: Service, type: string, { ports, endpoints }: Group, slice
   }
 }
 
-/** The untouched slice that would be fullest with so many more; undefined where none has the room. */
+/** The fullest unchanged slice that has room for `count` more endpoints, if any. */
 function roomiest(fillings: readonly Filling[], count: number): Filling | undefined {
   if (count >= endpointsMax) return undefined
   const fitting = fillings.filter(({ isWritten, endpoints }) => !isWritten && endpoints.length + count <= endpointsMax)
@@ -140,7 +143,7 @@ function roomiest(fillings: readonly Filling[], count: number): Filling | undefi
 const unreserved = (labels: Readonly<Record<string, string>> = {}): Json =>
   Object.fromEntries(Object.entries(labels).filter(([key]) => !reserved.includes(key)))
 
-/** A slice has its Service's labels, and those that say whose it is. */
+/** The Service's labels, plus the service-name and managed-by labels. */
 function labelsFor(service: Service): Record<string, string> {
   const own = unreserved(service.metadata.labels) as Record<string, string>
   return {
@@ -153,7 +156,7 @@ function labelsFor(service: Service): Record<string, string> {
 
 function fresh(service: Service, addressType: string, ports: readonly Port[], endpoints: readonly Endpoint[]): Draft {
   const { name, namespace = "" } = service.metadata
-  // The dash stays away where the name has no room for it.
+  // Omit the dash if it would make the name invalid.
   const generateName = isSubdomain(`${name}-a`).length === 0 ? `${name}-` : name
   return {
     apiVersion: "discovery.k8s.io/v1",
@@ -170,7 +173,7 @@ function fresh(service: Service, addressType: string, ports: readonly Port[], en
   } as Draft
 }
 
-/** Where no slice would be left, an empty one is, or stays. */
+/** Keeps or creates an empty placeholder slice if no slice would be left. */
 function withPlaceholder(
   service: Service,
   type: string,
@@ -196,7 +199,7 @@ export function isSamePlaceholder(a: Draft, b: Draft): boolean {
   return equalJson(facts(a), facts(b))
 }
 
-/** What would be removed and is the Service's own takes the place of what would be created. */
+/** Turns a delete of one of the Service's own slices and a create into a single update. */
 function reuse(service: Service, { create, update, remove }: Changes): Changes {
   const fresh = [...create]
   const renamed: Draft[] = []

@@ -1,7 +1,7 @@
 import { isTrue, type Definition } from "../../api/custom-resources/definition.ts"
 import type { CustomSource, View } from "../runtime/contract.ts"
 
-/** Where the objects of a definition are watched: in one version, while they are served. */
+/** The source to watch for a definition's objects: one served version, once the definition is established. */
 export function sourceOf(definition: Definition): readonly CustomSource[] {
   const { group, scope, names, versions } = definition.spec
   const version = versions.find(({ served, storage }) => served && storage) ?? versions.find(({ served }) => served)
@@ -12,10 +12,10 @@ export function sourceOf(definition: Definition): readonly CustomSource[] {
 
 const definitionsIn = (view: View): readonly Definition[] => view.list<Definition>("customResourceDefinitions")
 
-/** All types of custom resources that there are. */
+/** The sources of all custom resource types. */
 export const customSources = (view: View): readonly CustomSource[] => definitionsIn(view).flatMap(sourceOf)
 
-/** Where the custom resources of a kind are, whatever the version. */
+/** The source of a custom kind, regardless of version. */
 export const customSourceOf = (group: string, kind: string, view: View): CustomSource | undefined =>
   definitionsIn(view)
     .filter(({ spec }) => spec.group === group && spec.names.kind === kind)

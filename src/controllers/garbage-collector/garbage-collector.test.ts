@@ -24,7 +24,7 @@ const remove = (world: Workloads, propagationPolicy: string): string =>
   Workloads.plain(world.play(`DELETE ${deployments}/web {"propagationPolicy":"${propagationPolicy}"}\nrun 2s`))
 
 describe("the garbage collector", () => {
-  it("in the background takes the ReplicaSet after the Deployment, and the Pods after the ReplicaSet", () => {
+  it("with Background deletes the Deployment, then its ReplicaSet, then the Pods", () => {
     expect(remove(deployed(), "Background")).toMatchInlineSnapshot(`
       "admin delete deployments web
       generic-garbage-collector delete replicasets web-#
@@ -33,7 +33,7 @@ describe("the garbage collector", () => {
     `)
   })
 
-  it("in the foreground has the Deployment wait for the ReplicaSet, and that for its Pods", () => {
+  it("with Foreground keeps the Deployment until its ReplicaSet is gone, and the ReplicaSet until its Pods are", () => {
     const world = deployed()
     expect(remove(world, "Foreground")).toMatchInlineSnapshot(`
       "admin delete deployments web: finalizers foregroundDeletion, going true
@@ -51,7 +51,7 @@ describe("the garbage collector", () => {
     `)
   })
 
-  it("leaves orphans, which the Deployment adopts when it comes again", () => {
+  it("with Orphan keeps the ReplicaSet, which a recreated Deployment adopts", () => {
     const world = deployed()
     expect(remove(world, "Orphan")).toMatchInlineSnapshot(`
       "admin delete deployments web: finalizers orphan, going true
@@ -64,7 +64,7 @@ describe("the garbage collector", () => {
     `)
   })
 
-  it("takes what names an owner that never was, but not at once", () => {
+  it("deletes an object whose owner never existed, after a short delay", () => {
     const world = new Workloads({ hide: / events / })
     const lost = {
       apiVersion: "v1",
@@ -77,7 +77,7 @@ describe("the garbage collector", () => {
     expect(world.object("configmaps/default/lost")).toBeUndefined()
   })
 
-  it("keeps what has another owner, and what has an owner of a kind that it does not know", () => {
+  it("keeps an object that has another owner, even one of an unknown kind", () => {
     const world = deployed()
     const [owner] = world.all("Deployment").map(({ metadata }) => metadata as { uid: string })
     const references = [
@@ -98,7 +98,7 @@ describe("the garbage collector", () => {
     ["Background", false, false],
     ["Foreground", false, false],
     ["Orphan", true, true],
-  ])("knows the custom resources that are owners or owned: %s", (policy, keepsPod, keepsPart) => {
+  ])("handles custom resources as owners and dependents: %s", (policy, keepsPod, keepsPart) => {
     const world = new Workloads({ hide: / events / })
     const widgets = "/apis/example.com/v1/namespaces/default/widgets"
     const version = { name: "v1", served: true, storage: true, schema: { openAPIV3Schema: { type: "object" } } }
@@ -140,7 +140,7 @@ describe("the garbage collector", () => {
     expect(world.object("configmaps/default/settings") !== undefined).toBe(keepsPod)
   })
 
-  it("takes only what it has looked at: not another one of that name, nor one that has found an owner meanwhile", () => {
+  it("deletes with preconditions, sparing an object that was replaced or has gained an owner", () => {
     const desk = new Desk(garbageCollector)
     const lost = {
       apiVersion: "v1",

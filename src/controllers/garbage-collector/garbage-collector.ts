@@ -28,9 +28,10 @@ import {
 } from "./graph.ts"
 
 /**
- * The garbage collector: what all of whose owners are gone goes too; who is deleted in the foreground goes after its dependents;
- * who is deleted as "orphan" lets them go first. Woken by objects that come, begin to go, or change their owners or finalizers; by
- * an owner that is gone, for its dependents; and by a dependent that is gone or has changed owners, for those who wait for it.
+ * The garbage collector: deletes objects whose owners are all gone. With foreground deletion, an owner is removed after
+ * its dependents; with orphan deletion, its dependents are released first. Woken by objects that are added, start
+ * terminating, or change owners or finalizers. A deleted owner wakes its dependents, and a deleted or re-parented
+ * dependent wakes the owners waiting for it.
  */
 export const garbageCollector: Controller = {
   name: "garbage-collector",
@@ -72,7 +73,7 @@ function concerned({ source, key, object, before }: Seen<AnySource>, view: View)
 const goes = ({ metadata }: ApiObject): string =>
   `${metadata.deletionTimestamp !== undefined} ${metadata.finalizers?.join() ?? ""}`
 
-/** Lets the dependents of an object go that leaves them behind, then the object. */
+/** Removes the owner references from an object's dependents, then its orphan finalizer. */
 function orphan(item: Item, view: View): Plan {
   const { uid = "" } = item.object.metadata
   const dependents = dependentsOf(uid, view)
@@ -84,7 +85,7 @@ function orphan(item: Item, view: View): Plan {
   )
 }
 
-/** An object that goes last: its dependents that block it are seen to, and where none is left it goes. */
+/** Foreground deletion: queues the blocking dependents, and removes the finalizer once none is left. */
 function awaitDependents(item: Item, view: View): Plan {
   const { uid = "" } = item.object.metadata
   const blocking = dependentsOf(uid, view).filter(({ object }) =>
@@ -98,7 +99,7 @@ function awaitDependents(item: Item, view: View): Plan {
   }
 }
 
-/** An object that is not going: by its owners. */
+/** Reconciles an object that is not being deleted, according to the state of its owners. */
 function judge(item: Item, view: View): Plan {
   const { object } = item
   const owners = object.metadata.ownerReferences ?? []
@@ -143,7 +144,7 @@ function awaitMaturity({ object }: Item, isUnsure: boolean, view: View): Plan {
   }
 }
 
-/** Where the caches of custom resources are not whole yet. */
+/** The retry interval while a custom resource cache has not synced. */
 const retry = seconds(1)
 
 const ownersIn = ({ metadata }: ApiObject): string =>

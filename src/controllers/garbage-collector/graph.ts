@@ -5,7 +5,10 @@ import { parseApiVersion, type ApiObject, type OwnerReference } from "../../api/
 import { isCustom, sources, watchedOf, type AnySource, type Source, type View } from "../runtime/contract.ts"
 import { customSourceOf, customSources } from "./custom.ts"
 
-/** What the garbage collector knows of. Leases other than those of nodes have no owners and are renewed all the time. */
+/**
+ * The built-in resources that the garbage collector watches. Leases other than node Leases are excluded, since they
+ * have no owners and are renewed constantly.
+ */
 export const collected: readonly Source[] = [
   "deployments",
   "replicaSets",
@@ -41,7 +44,7 @@ const kinds: ReadonlyMap<string, Source> = new Map(
   }),
 )
 
-/** An object of a source: the key that the collector works on names both. */
+/** An object and its source. The collector's queue keys contain both. */
 export interface Item {
   readonly source: AnySource
   readonly key: string
@@ -57,7 +60,7 @@ export function itemOf(text: string, view: View): Item | undefined {
   return object && { source, key, object }
 }
 
-/** Everything that names an object of that uid as an owner. */
+/** All objects with an owner reference to this uid. */
 export function dependentsOf(uid: string, view: View): readonly Item[] {
   return [...collected, ...customSources(view)].flatMap((source) =>
     view
@@ -66,7 +69,7 @@ export function dependentsOf(uid: string, view: View): readonly Item[] {
   )
 }
 
-/** Where the owner of a reference would be; undefined for kinds that the collector does not know. */
+/** The queue key of a reference's owner; undefined for kinds that the collector does not watch. */
 export function ownerKey(
   reference: OwnerReference,
   name: string,
@@ -87,16 +90,19 @@ const keyIn = (namespace: string | undefined, name: string): string => (namespac
 const foreground = "foregroundDeletion"
 export const has = ({ metadata }: ApiObject, finalizer: string): boolean =>
   metadata.finalizers?.includes(finalizer) === true
-/** Whether the object goes after its dependents. */
+/** Whether the object is in foreground deletion, waiting for its dependents. */
 export const isWaiting = (object: ApiObject): boolean =>
   object.metadata.deletionTimestamp !== undefined && has(object, foreground)
 
-/** How an object's owners are: there to stay, gone for good, or waiting for the object to go first. "unsure" is too young to tell. */
+/**
+ * The state of an owner: existing ("solid"), deleted, or waiting for its dependents. "unsure" means that it is missing
+ * but the caches may be behind.
+ */
 export type OwnerState = "solid" | "gone" | "waiting" | "unsure"
 
 /**
- * Caches of two kinds may be a moment apart, so that an owner that seems to be missing may only not have been told of yet. Upstream
- * asks the server about it; here an object has to be older than that moment.
+ * The caches of two kinds can be slightly out of sync, so an owner may only appear to be missing. Upstream checks with
+ * the API server; here the dependent must be at least this old.
  */
 const youthMicros = 2_000_000
 
@@ -109,6 +115,6 @@ export function ownerState(reference: OwnerReference, { metadata }: ApiObject, v
   return view.instant < matureAt(metadata) || (source && isCustom(source) && !view.knows(source)) ? "unsure" : "gone"
 }
 
-/** From when on an object's missing owner is gone. */
+/** The time after which an object's missing owner counts as deleted. */
 export const matureAt = ({ creationTimestamp }: ApiObject["metadata"]): number =>
   ((creationTimestamp ? parseInstant(creationTimestamp) : undefined) ?? 0) + youthMicros

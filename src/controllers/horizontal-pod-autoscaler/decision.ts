@@ -25,7 +25,7 @@ import type { Settings } from "./settings.ts"
 
 export type Autoscaler = Served<IHorizontalPodAutoscaler>
 
-/** As Go writes it: what the controller has not measured is null. */
+/** The status as Go serializes it: `currentMetrics` is null until the controller has measured them. */
 export interface AutoscalerStatus {
   readonly currentReplicas?: number
   readonly desiredReplicas: number
@@ -34,28 +34,31 @@ export interface AutoscalerStatus {
   readonly conditions?: readonly Condition[]
 }
 
-/** All that a decision looks at. */
+/** The inputs to a scaling decision. */
 export interface Scene {
   readonly autoscaler: Autoscaler
   readonly scale: Scale
-  /** The Pods that the scale's selector means. */
+  /** The Pods that match the scale's selector. */
   readonly pods: readonly Pod[]
-  /** The keys of all autoscalers that these Pods belong to. */
+  /** The keys of all autoscalers that select any of these Pods. */
   readonly claimants: readonly string[]
-  /** What was answered for each metric, in their order. */
+  /** The metrics API's response for each metric, in spec order. */
   readonly answers: readonly Result<Json>[]
-  /** What was decided before; undefined at first. */
+  /** Earlier recommendations and scale events; undefined on the first sync. */
   readonly past: Past | undefined
   readonly now: Instant
   readonly settings: Settings
 }
 
-/** The same once there is something to remember. */
+/** The inputs once the history is initialized. */
 type Going = Scene & { readonly past: Past }
 
 export type Said = Pick<EventDraft, "type" | "reason" | "message">
 
-/** What comes of it: a status and events, and where the target is to change, how; the status then is as if it had. */
+/**
+ * The new status and the Events to record, and the rescale if one is needed. The status assumes that the rescale
+ * succeeds.
+ */
 export interface Decision {
   readonly status: AutoscalerStatus
   readonly said: readonly Said[]
@@ -64,14 +67,14 @@ export interface Decision {
     readonly from: number
     readonly to: number
     readonly why: string
-    /** The conditions before. */ readonly conditions: readonly Condition[]
+    /** The conditions before the rescale. */ readonly conditions: readonly Condition[]
   }
 }
 
 const warning = (reason: string, message: string): Said => ({ type: "Warning", reason, message })
 const statusOf = ({ status }: Autoscaler): Partial<AutoscalerStatus> => (status ?? {}) as Partial<AutoscalerStatus>
 
-/** Whether the target's size is a question of metrics. */
+/** Whether metrics are needed to decide the target's size. */
 export function asksMetrics(autoscaler: Autoscaler, { spec }: Scale, { toZero }: Settings): boolean {
   const { current, min, max } = wishOf(autoscaler, spec?.replicas ?? 0)
   if (current > 0) return current <= max && current >= min
@@ -90,7 +93,7 @@ const wishOf = ({ spec }: Autoscaler, current: number): Wish => ({
   max: spec?.maxReplicas ?? 0,
 })
 
-/** Decides how large the target shall be. Upstream: reconcileAutoscaler, once it has the scale. */
+/** Computes the target's desired replicas. Upstream: reconcileAutoscaler, after it has read the scale. */
 export function decide(scene: Scene): Decision {
   const { autoscaler, scale, settings, now } = scene
   const wish = wishOf(autoscaler, scale.spec?.replicas ?? 0)
@@ -158,7 +161,7 @@ function newStatus(
   }
 }
 
-/** What the metrics come to together: the most that one of them asks for. */
+/** The combined result of all metrics: the highest proposal. */
 interface Weighed {
   readonly said: readonly Said[]
   readonly metrics: readonly IMetricStatus[] | null
@@ -226,7 +229,7 @@ function weigh({ autoscaler, scale, pods, claimants, answers, now, settings }: S
     (best, each) => (best && best.replicas > 0 && best.replicas >= each.replicas ? best : each),
     undefined,
   )
-  // What is not known might ask for more than what is.
+  // A metric that failed might need more replicas than the others, so do not scale down.
   if (first && (!most || most.replicas < wanted)) {
     const condition = {
       type: "ScalingActive",
@@ -284,7 +287,10 @@ function toleranceOf({ spec }: Autoscaler, { tolerance }: Settings): Tolerance {
   return { scaleUp: own("scaleUp"), scaleDown: own("scaleDown") }
 }
 
-/** Holds the wish back, by the autoscaler's own behavior or the usual one. Upstream: normalizeDesiredReplicas, normalizeDesiredReplicasWithBehaviors. */
+/**
+ * Applies stabilization and rate limits, from the autoscaler's behavior or the defaults. Upstream:
+ * normalizeDesiredReplicas, normalizeDesiredReplicasWithBehaviors.
+ */
 function pace(
   { autoscaler, past, now, settings }: Going,
   wish: Wish,
@@ -329,7 +335,7 @@ interface Step {
   readonly metrics: readonly IMetricStatus[] | null
 }
 
-/** The target is to have another size. */
+/** The decision to change the target's size. */
 function rescaled(
   { autoscaler, past, now, settings }: Going,
   { current, to, why, metrics }: Step,
@@ -368,7 +374,7 @@ function rescaled(
   }
 }
 
-/** Sets a condition in its place; only another status is a transition. Upstream: setConditionInList. */
+/** Sets a condition in place. lastTransitionTime changes only with the status. Upstream: setConditionInList. */
 export function withCondition(conditions: readonly Condition[], next: Condition, now: Instant): readonly Condition[] {
   const at = conditions.findIndex(({ type }) => type === next.type)
   const since = at >= 0 && conditions[at]?.status === next.status ? conditions[at].lastTransitionTime : formatTime(now)

@@ -23,7 +23,7 @@ import {
 } from "./pace.ts"
 import { settings as usual, type Settings } from "./settings.ts"
 
-/** Those of upstream's tests; the gate of scaling to zero is on in some of them. */
+/** The settings of upstream's tests. Some of them also enable the scale-to-zero gate. */
 const settings: Settings = {
   ...usual,
   cpuInitialization: minutes(2),
@@ -71,7 +71,7 @@ const statusOk: readonly Condition[] = [
   { type: "ScalingLimited", status: "False", reason: "DesiredWithinRange" },
 ]
 
-/** A behavior with what the API server adds to it. */
+/** A behavior with the API server's defaults applied. */
 function behaviorOf(scaleUp: Scaling | undefined, scaleDown: Scaling | undefined): Behavior | undefined {
   if (!scaleUp && !scaleDown) return undefined
   const draft = {
@@ -143,7 +143,10 @@ function podOf(row: Reported, i: number): object {
   }
 }
 
-/** What the server and the metrics APIs of upstream's fixture answer. Some tests have clients that fail or tell something else: rows do not say so, names do. */
+/**
+ * The responses of the API server and metrics APIs in upstream's fixture. Some tests use failing or altered clients,
+ * which only their names reveal.
+ */
 function answerTo(path: string, row: Reported, name: string, now: string): Reply {
   const ok = (body: object): Reply => ({ status: 200, body: body as Json })
   const levels = row.reportedLevels ?? []
@@ -191,7 +194,7 @@ interface Outcome {
   readonly told: readonly Told[]
 }
 
-/** Lets the controller look once, and answers what it asks. */
+/** Runs one sync, answering the controller's requests. */
 function lookOnce(row: Reported, name: string, at: string, own: Settings): Outcome {
   const desk = new Desk(autoscalerWith(own))
   const shift = (parseInstant(at) as Instant) - instantAt(1_767_268_800_000_000 as Instant, desk.now)
@@ -250,10 +253,10 @@ function judge(row: Reported, { status, scaledTo, told }: Outcome): void {
     )
 }
 
-/** The moment of the recording: that of its youngest Pod, or of no matter when. */
+/** The time of the recording, which is that of its youngest Pod, or an arbitrary time if it does not matter. */
 const nowOf = ({ recordedAt }: Case): string => (recordedAt as string | undefined) ?? "2026-11-20T19:38:00Z"
 
-/** Tests of gates run with and without them, and rows do not say which: one of the two must come to what they expect. */
+/** Feature gate tests run with the gate on and off, and the rows omit which, so either setting may match. */
 function reconcile(item: Case, row: Reported): void {
   const name = item.test ?? ""
   const withGate = /Zero/.test(name) ? { ...settings, toZero: true } : undefined
@@ -415,7 +418,7 @@ describeTable("hpa-controller", (cases) => {
   )
 })
 
-/** Three Pods that use twice what they ask for. */
+/** Three Pods that use twice their CPU requests on average. */
 const busy = {
   minReplicas: 1,
   maxReplicas: 100,
@@ -435,7 +438,7 @@ test.each([
     "FailedUpdateScale",
     ["AbleToScale=False FailedUpdateScale", "ScalingActive=True ValidMetricFound", "ScalingLimited=True ScaleUpLimit"],
   ],
-])("what goes wrong stands in the conditions: %s", (name, conditions) => {
+])("reports failures in the conditions: %s", (name, conditions) => {
   const { status } = lookOnce(busy, name, "2026-11-20T19:38:00Z", settings)
   expect(status?.conditions?.map(({ type, status: is, reason }) => `${type}=${is} ${reason}`)).toEqual(conditions)
 })

@@ -39,9 +39,9 @@ const period = seconds(15)
 const kind = { apiVersion: "autoscaling/v2", kind: "HorizontalPodAutoscaler" }
 
 /**
- * The HorizontalPodAutoscaler controller with its flags: every 15 s it asks how large the target is and what its Pods use, and changes
- * the size where that is too much or too little. Woken by its autoscalers alone, and by the clock: without one it asks nothing.
- * https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
+ * The HorizontalPodAutoscaler controller, with the given settings. Every 15 s it reads the target's scale and its Pods'
+ * metrics, and rescales the target if needed. Woken only by autoscalers and its timer, so without one it makes no
+ * requests. https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
  */
 export const autoscalerWith = (settings: Settings): Controller => ({
   name: "horizontal-pod-autoscaler",
@@ -75,11 +75,11 @@ interface Scene {
 
 const pastKey = (key: string): string => `${key}|past`
 const selectorKey = (key: string): string => `${key}|selector`
-/** Under which the answers of one look are kept: each under its path; and the list of these. */
+/** Memory keys for one sync: the list of requested paths, and the response for each path. */
 const askedKey = (key: string): string => `${key}|asked`
 const replyKey = (key: string, path: string): string => `${key}|${path}`
 
-/** What a look leaves behind when it is over. */
+/** Clears the responses that a sync stored in memory. */
 const forgotten = (key: string, view: View): Readonly<Record<string, null>> =>
   Object.fromEntries(
     [askedKey(key), ...(view.memory<readonly string[]>(askedKey(key)) ?? []).map((path) => replyKey(key, path))].map(
@@ -87,7 +87,7 @@ const forgotten = (key: string, view: View): Readonly<Record<string, null>> =>
     ),
   )
 
-/** Waits for the next look; the first comes a whole period after the autoscaler did. */
+/** Waits for the next sync. The first comes one full period after the autoscaler appears. */
 function rest(
   { autoscaler, key, view }: Scene,
   due = plus(view.now, period),
@@ -105,7 +105,10 @@ function rest(
   }
 }
 
-/** One look: asks for what is not known yet, and decides once all is. Upstream: reconcileAutoscaler. */
+/**
+ * One step of a sync: requests whatever is still missing, and decides once all responses are in. Upstream:
+ * reconcileAutoscaler.
+ */
 function look(scene: Scene): Plan {
   const { autoscaler, key, view, settings } = scene
   const replyTo = (path: string): Reply | undefined => view.memory<Reply>(replyKey(key, path))
@@ -152,7 +155,7 @@ const because = (autoscaler: Autoscaler, say: string, about: JsonObject = {}) =>
   }
 }
 
-/** Decides by all that was answered, and carries it out. */
+/** Makes the decision from the responses, and turns it into a plan. */
 function conclude(scene: Scene, path: string, scale: Scale, answers: readonly Result<Json>[]): Plan {
   const { autoscaler, key, view, settings } = scene
   const selector = scale.status?.selector ?? ""
@@ -180,7 +183,7 @@ function conclude(scene: Scene, path: string, scale: Scale, answers: readonly Re
     : report(scene, decision.status, decision.said, remember)
 }
 
-/** All autoscalers that take some of these Pods for theirs, by the selectors that their targets last had. */
+/** All autoscalers that select any of these Pods, according to the last known selectors of their targets. */
 function claimantsOf(
   { autoscaler, key, view }: Scene,
   pods: readonly Pod[],
@@ -214,7 +217,7 @@ function withoutScale(scene: Scene, why: string): Plan {
   return report(scene, { ...status, conditions }, [{ type: "Warning", reason: "FailedGetScale", message: why }])
 }
 
-/** Writes the status where it says something new. */
+/** Writes the status if it has changed. */
 function report(
   scene: Scene,
   status: AutoscalerStatus,
@@ -235,7 +238,10 @@ function report(
   }
 }
 
-/** Changes the size, and says what came of it. (To the behavior's policies a step that was refused counts as one, for their period.) */
+/**
+ * Updates the scale and reports the outcome. A refused update still counts against the behavior's policies for their
+ * period.
+ */
 function rescale(
   { autoscaler, key, view }: Scene,
   path: string,

@@ -7,14 +7,17 @@ import { refusal, success, type Result } from "../../base/result.ts"
 import { byAverage, byShare, byTotal, byUtilization, int64Max, type Crew, type Proposal } from "./replicas.ts"
 import { customSamplesOf, samplesOf, type MetricValue } from "./samples.ts"
 
-/** What one metric came to: how many replicas it asks for, what it is called, and what the status says of it. */
+/** The result for one metric: its proposed replicas, its display name and its status entry. */
 export interface Finding {
   readonly replicas: number
   readonly name: string
   readonly status: IMetricStatus
 }
 
-/** Why a metric can't be reckoned with: for the event and the condition, and as part of a longer message. */
+/**
+ * Why a metric cannot be used. `reason` and `why` go into the Event and the condition, and `within` into a longer
+ * message.
+ */
 export interface Trouble {
   readonly reason: string
   readonly why: string
@@ -25,7 +28,7 @@ export type Found = { readonly ok: true; readonly value: Finding } | { readonly 
 
 type Target = NonNullable<IMetricSpec["resource"]>["target"]
 
-/** What a metric asks for, by what its API answered. Upstream: computeReplicasForMetric. */
+/** Computes a metric's proposal from its API's response. Upstream: computeReplicasForMetric. */
 export function findingOf(metric: IMetricSpec, crew: Crew, namespace: string, answer: Result<Json>): Found {
   const { type, resource, containerResource, pods, object, external } = metric
   if (type === "Resource" && resource) return ofResource(crew, resource, "", answer)
@@ -41,7 +44,7 @@ export function findingOf(metric: IMetricSpec, crew: Crew, namespace: string, an
 const itemsIn = (body: Json): readonly unknown[] =>
   (body as { readonly items?: readonly unknown[] } | null)?.items ?? []
 
-/** The items of an answer. */
+/** The items of a response, or an error if there are none. */
 export function itemsOf<T>(answer: Result<Json>, api: "resource" | "custom" | "external"): Result<readonly T[]> {
   if (!answer.ok) return refusal(`unable to fetch metrics from ${api} metrics API: ${answer.error}`)
   const items = itemsIn(answer.value) as readonly T[]
@@ -58,7 +61,7 @@ const found = ({ replicas }: Proposal, name: string, status: IMetricStatus): Fou
 })
 const amount = (thousandths: number): string => formatQuantity(milliQuantity(BigInt(thousandths)))
 
-/** As metrics-server writes amounts: of memory with binary suffixes. Upstream: buildQuantity. */
+/** Formats an amount as metrics-server does, with binary suffixes for memory. Upstream: buildQuantity. */
 export const resourceAmount = (resource: string, thousandths: number): string =>
   formatQuantity(milliQuantity(BigInt(thousandths), resource === "memory" ? "BinarySI" : "DecimalSI"))
 
@@ -137,7 +140,7 @@ function ofObject(
       before,
     )
   const usage = valueIn(answer)
-  // Upstream mixes up the places of the namespace and the name.
+  // Upstream swaps the namespace and the name in this message.
   const proposal = !usage.ok
     ? refusal(
         `unable to get metric ${metric.name}: ${describedObject.kind} on ${namespace} ${describedObject.name}/${usage.error}`,
@@ -161,7 +164,7 @@ function ofObject(
   })
 }
 
-/** The one value that there is of an object. */
+/** The single value of an object metric. */
 export function valueIn(answer: Result<Json>): Result<number> {
   if (!answer.ok) return refusal(`unable to fetch metrics from custom metrics API: ${answer.error}`)
   const [only, ...more] = itemsIn(answer.value) as readonly MetricValue[]

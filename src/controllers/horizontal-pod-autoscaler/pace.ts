@@ -3,31 +3,32 @@ import type { Instant } from "../../base/instant.ts"
 import { seconds, type Micros } from "../../base/time.ts"
 import type { Settings } from "./settings.ts"
 
-// How fast what the metrics ask for may come true. Upstream: the normalizing functions of pkg/controller/podautoscaler/horizontal.go.
+// Stabilization and rate limits for scaling. Upstream: the normalizing functions of
+// pkg/controller/podautoscaler/horizontal.go.
 
 export type Behavior = IHorizontalPodAutoscalerBehavior
 export type Scaling = NonNullable<Behavior["scaleUp"]>
 
-/** What was asked for at a time, before anything held it back. */
+/** The replicas that the metrics proposed at some time, before stabilization and limits. */
 export interface Recommendation {
   readonly replicas: number
   readonly at: Instant
 }
 
-/** By how much the target grew or shrank at a time. */
+/** A scale event: by how many replicas the target grew or shrank, and when. */
 export interface Rescale {
   readonly change: number
   readonly at: Instant
 }
 
-/** What the controller remembers of an autoscaler. */
+/** An autoscaler's recent recommendations and scale events. */
 export interface Past {
   readonly recommendations: readonly Recommendation[]
   readonly ups: readonly Rescale[]
   readonly downs: readonly Rescale[]
 }
 
-/** What is wanted now, and within what. */
+/** The current and desired replicas, with the allowed range. */
 export interface Wish {
   readonly current: number
   readonly desired: number
@@ -35,7 +36,7 @@ export interface Wish {
   readonly max: number
 }
 
-/** How many there shall be, and why so many. */
+/** A replica count after limits, with the reason. */
 export interface Verdict {
   readonly replicas: number
   readonly reason: string
@@ -44,13 +45,13 @@ export interface Verdict {
 
 const before = (now: Instant, time: Micros): Instant => (now - time) as Instant
 
-/** A log that does not grow: what is new takes the place of the last entry that is too old to matter. */
+/** Appends to a log, reusing the slot of the last expired entry so that the log stays bounded. */
 function logged<T>(log: readonly T[], next: T, isOld: (entry: T) => boolean): readonly T[] {
   const old = log.findLastIndex(isOld)
   return old < 0 ? [...log, next] : log.with(old, next)
 }
 
-/** The highest recommendation of the window: nothing shrinks before its time. Upstream: stabilizeRecommendation. */
+/** The highest recommendation in the window, which delays scaling down. Upstream: stabilizeRecommendation. */
 export function stabilized(
   log: readonly Recommendation[],
   desired: number,
@@ -64,7 +65,10 @@ export function stabilized(
   }
 }
 
-/** The same with a window for each direction: as few as were ever asked for in the one, or as many as in the other. Upstream: stabilizeRecommendationWithBehaviors. */
+/**
+ * Stabilizes with a window for each direction: scales up only to the lowest recommendation in one, and down only to the
+ * highest in the other. Upstream: stabilizeRecommendationWithBehaviors.
+ */
 export function stabilizedBy(
   { scaleUp, scaleDown }: Behavior,
   log: readonly Recommendation[],
@@ -103,7 +107,10 @@ const tooMany = {
 const tooFew = { reason: "TooFewReplicas", message: "the desired replica count is less than the minimum replica count" }
 const asDesired = { reason: "DesiredWithinRange", message: "the desired count is within the acceptable range" }
 
-/** At most so many times as many at once, or four. Upstream: convertDesiredReplicasWithRules. */
+/**
+ * Limits one step to `stepFactorMax` times the current replicas, or four if that is more. Upstream:
+ * convertDesiredReplicasWithRules.
+ */
 export function limited(
   { current, desired, min, max }: Wish,
   { stepFactorMax }: Pick<Settings, "stepFactorMax">,
@@ -114,7 +121,7 @@ export function limited(
   return { replicas: desired, ...asDesired }
 }
 
-/** As fast as the autoscaler's own policies allow. Upstream: convertDesiredReplicasWithBehaviorRate. */
+/** Limits the change by the autoscaler's scaling policies. Upstream: convertDesiredReplicasWithBehaviorRate. */
 export function limitedBy(
   { scaleUp = {}, scaleDown = {} }: Behavior,
   { current, desired, min, max }: Wish,
@@ -132,7 +139,10 @@ export function limitedBy(
   return { replicas: desired, ...asDesired }
 }
 
-/** How far the policies let the count go in one direction, from where it was when each one's period began. */
+/**
+ * The furthest count that the policies allow in one direction, measured from the count at the start of each policy's
+ * period.
+ */
 function reachOf(
   { selectPolicy, policies = [] }: Scaling,
   way: 1 | -1,
@@ -144,7 +154,7 @@ function reachOf(
   const reaches = policies.map(({ type, value, periodSeconds }) => {
     const begin = current - changedIn(ups, periodSeconds, now) + changedIn(downs, periodSeconds, now)
     if (type === "Pods") return begin + way * value
-    // A step up is one at least.
+    // Round up, so that a scale-up adds at least one replica.
     return way > 0 ? Math.ceil(begin * (1 + value / 100)) : Math.trunc(begin * (1 - value / 100))
   })
   return (selectPolicy === "Min") === way > 0 ? Math.min(...reaches) : Math.max(...reaches)
@@ -153,7 +163,7 @@ function reachOf(
 const changedIn = (log: readonly Rescale[], periodSeconds: number, now: Instant): number =>
   log.reduce((sum, { change, at }) => (at > before(now, seconds(periodSeconds)) ? sum + change : sum), 0)
 
-/** Remembers a change for as long as a policy may ask for it. Upstream: storeScaleEvent. */
+/** Records a scale event for as long as the longest policy period. Upstream: storeScaleEvent. */
 export function withRescale(past: Past, behavior: Behavior | undefined, from: number, to: number, now: Instant): Past {
   if (!behavior) return past
   const [log, rules] = to > from ? (["ups", behavior.scaleUp] as const) : (["downs", behavior.scaleDown] as const)

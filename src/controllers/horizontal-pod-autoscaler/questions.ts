@@ -7,7 +7,7 @@ import { refusal, success, type Result } from "../../base/result.ts"
 import type { Json } from "../../base/json.ts"
 import type { Reply } from "../runtime/contract.ts"
 
-/** What is asked of a metrics API for one metric, and what it means that nobody serves that. */
+/** The metrics API request for one metric, and the error to report if that API is not served. */
 export interface Question {
   readonly path: string
   readonly unserved: string
@@ -19,7 +19,10 @@ const textOf = (selector: SelectorObject = {}): string => {
   return read.ok ? selectorText(read.value) : ""
 }
 
-/** Upstream: the clients in pkg/controller/podautoscaler/metrics; undefined for a metric of a type that nobody knows. */
+/**
+ * The request for a metric; undefined for an unknown metric type. Upstream: the clients in
+ * pkg/controller/podautoscaler/metrics.
+ */
 export function questionOf(
   { type, pods, object, external }: IMetricSpec,
   namespace: string,
@@ -64,7 +67,7 @@ function placeOf({ apiVersion = "", kind, name }: NonNullable<IMetricSpec["objec
   return `${group ? `${plural}.${group}` : plural}/${encodeURIComponent(name)}`
 }
 
-/** What was answered, or why nothing was, in the words of upstream's client. */
+/** The body of a response, or the error that upstream's client would return. */
 export function heard({ status, body }: Reply, unserved: string): Result<Json> {
   if (isFailure(body)) return refusal(body.message ?? "")
   if (status === 404) return refusal(unserved)

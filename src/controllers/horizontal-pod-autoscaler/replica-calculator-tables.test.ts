@@ -12,10 +12,10 @@ import { averageOf, groupsOf, requestsOf, utilizationOf, type Crew } from "./rep
 import { customSamplesOf, samplesOf, type MetricValue, type Samples } from "./samples.ts"
 import { settings as usual } from "./settings.ts"
 
-/** Those of upstream's tests. */
+/** The settings of upstream's tests. */
 const settings = { ...usual, cpuInitialization: minutes(2), initialReadinessDelay: seconds(10) }
 
-/** Go's zero time, which is before all others. */
+/** Stands in for Go's zero time, which is earlier than any other. */
 const never = "1970-01-01T00:00:00Z"
 const nowOf = ({ recordedAt }: Case): Instant =>
   parseInstant((recordedAt as string | undefined) ?? "2026-11-20T19:38:00Z") as Instant
@@ -54,7 +54,7 @@ interface Calculation {
   readonly podDeletionTimestamp?: readonly boolean[]
 }
 
-/** The Pods of upstream's fixture: two containers each, that ask for the same. */
+/** The Pods of upstream's fixture, each with two containers that have the same requests. */
 function podsOf({
   currentReplicas,
   podPhase,
@@ -87,7 +87,7 @@ function podsOf({
 
 const list = (items: readonly unknown[]): Result<Json> => success({ items } as Json)
 
-/** What the metrics APIs of the fixture answer. */
+/** The response of the fixture's metrics APIs. */
 function answerOf({ resource, metric }: Calculation): Result<Json> {
   if (resource)
     return list(
@@ -185,7 +185,7 @@ interface Told {
   readonly desiredError?: { readonly $error: string }
 }
 
-/** What clients make of the answers of metrics APIs. Times count in minutes. */
+/** Checks how metrics API responses are parsed. Timestamps are offsets in minutes. */
 function read(row: Told): void {
   const at = (offset: number): string => `2015-11-10T12:${30 + offset}:00Z`
   const pods = (row.reportedPodMetrics ?? []).map((containers, i) => ({
@@ -211,7 +211,7 @@ function read(row: Told): void {
   ).toEqual(samplesFrom(wanted))
 }
 
-/** By the names of upstream's tests: what each row of theirs must come to. */
+/** The check for each upstream test, matched by name. */
 const checks: readonly (readonly [RegExp, (row: never, now: Instant) => void])[] = [
   [
     /^TestBuildQuantity$/,

@@ -7,27 +7,27 @@ import { refusal, success, type Result } from "../../base/result.ts"
 import type { Samples } from "./samples.ts"
 import type { Settings } from "./settings.ts"
 
-// How many replicas a metric asks for. Upstream: pkg/controller/podautoscaler/replica_calculator.go.
+// Computes the replicas that a metric proposes. Upstream: pkg/controller/podautoscaler/replica_calculator.go.
 
-/** By how much what is used may differ from what is wanted before anything is done about it, as a share. */
+/** The fraction by which usage may differ from the target without causing a rescale. */
 export interface Tolerance {
   readonly scaleDown: number
   readonly scaleUp: number
 }
 
-/** What one metric asks for. */
+/** The replica count that one metric proposes. */
 export interface Proposal {
   readonly replicas: number
-  /** What a Pod uses on average, in thousandths. */
+  /** The average usage per Pod, in thousandths. */
   readonly usage: number
-  /** The same as a percentage of what it asks for. */
+  /** The average usage as a percentage of the requests. */
   readonly utilization?: number
 }
 
-/** What is known of the target while a metric is reckoned with. */
+/** The state of the scale target against which a metric is evaluated. */
 export interface Crew {
   readonly pods: readonly Pod[]
-  /** How many there should be, and how many there are. */
+  /** The target's spec.replicas and status.replicas. */
   readonly wanted: number
   readonly present: number
   readonly tolerance: Tolerance
@@ -42,7 +42,7 @@ const isWithin = ({ scaleDown, scaleUp }: Tolerance, ratio: number): boolean =>
   1 - scaleDown <= ratio && ratio <= 1 + scaleUp
 const atMost32 = (replicas: number): number => Math.min(int32Max, replicas)
 
-/** Pods by what their metrics are good for. */
+/** Pods grouped by whether their metrics are usable. */
 export interface Groups {
   readonly ready: number
   readonly unready: ReadonlySet<string>
@@ -67,7 +67,7 @@ export function groupsOf(crew: Pick<Crew, "pods" | "now" | "settings">, samples:
   return { ready: pods.length - unready.size - missing.size - ignored.size, unready, missing, ignored }
 }
 
-/** Whether what the Pod computes tells of its start more than of its work. */
+/** Whether the Pod's CPU usage still reflects its startup rather than its load. */
 function isWarmingUp(
   { metadata, status }: Pod,
   samples: Samples,
@@ -83,7 +83,7 @@ function isWarmingUp(
   return condition.status === "False" && startedAt + settings.initialReadinessDelay > changedAt
 }
 
-/** What the metric says of some Pods together, and what one counts for that has said nothing, where there are too many. */
+/** How to compute a metric over a set of Pods, and the value to assume for a Pod without a sample when scaling down. */
 interface Measure {
   readonly load: (
     values: ReadonlyMap<string, number>,
@@ -91,7 +91,7 @@ interface Measure {
   readonly guess: (pod: string) => number
 }
 
-/** By the share that Pods use of what they ask for; of one container, or of all. Upstream: GetResourceReplicas. */
+/** Scales on usage as a percentage of requests, for one container or for all. Upstream: GetResourceReplicas. */
 export function byUtilization(
   crew: Crew,
   samples: Samples,
@@ -121,7 +121,7 @@ export function utilizationOf(
   return success({ ratio: utilization / percent, utilization, usage: Math.trunc(used / known.length) })
 }
 
-/** By the amount that a Pod uses on average. Upstream: calcPlainMetricReplicas. */
+/** Scales on the average usage per Pod. Upstream: calcPlainMetricReplicas. */
 export const byAverage = (crew: Crew, samples: Samples, resource: string, target: number): Result<Proposal> =>
   proposed(crew, samples, resource, { load: (values) => success(averageOf(values, target)), guess: () => target })
 
@@ -148,7 +148,7 @@ function proposed(crew: Crew, samples: Samples, resource: string, { load, guess 
   const waits = unready.size > 0 && ratio > 1
   if (!waits && missing.size === 0)
     return isWithin(tolerance, ratio) ? stay : success({ replicas: Math.ceil(ratio * ready), ...said })
-  // What is not known speaks against any change: as if it used nothing where more are wanted, and all that it should where fewer are.
+  // Missing samples dampen the change: they count as zero when scaling up, and as fully used when scaling down.
   if (ratio !== 1) for (const name of missing) values.set(name, ratio < 1 ? guess(name) : 0)
   if (waits) for (const name of unready) values.set(name, 0)
   const second = load(values)
@@ -161,7 +161,7 @@ function proposed(crew: Crew, samples: Samples, resource: string, { load, guess 
     : success({ replicas, ...said })
 }
 
-/** By one amount for all Pods together, which says nothing of each. Upstream: GetObjectMetricReplicas, GetExternalMetricReplicas. */
+/** Scales on a single value for the whole workload. Upstream: GetObjectMetricReplicas, GetExternalMetricReplicas. */
 export function byTotal({ pods, wanted, tolerance }: Crew, usage: number, target: number): Result<Proposal> {
   const ratio = usage / target
   if (wanted === 0) return success({ replicas: Math.ceil(ratio), usage })
@@ -172,13 +172,16 @@ export function byTotal({ pods, wanted, tolerance }: Crew, usage: number, target
   return success({ replicas: atMost32(Math.ceil(ratio * ready)), usage })
 }
 
-/** By one amount that the Pods share. Upstream: GetObjectPerPodMetricReplicas, GetExternalPerPodMetricReplicas. */
+/**
+ * Scales on a single value divided by the number of Pods. Upstream: GetObjectPerPodMetricReplicas,
+ * GetExternalPerPodMetricReplicas.
+ */
 export function byShare({ present, tolerance }: Crew, usage: number, target: number): Proposal {
   const replicas = isWithin(tolerance, usage / (target * present)) ? present : atMost32(Math.ceil(usage / target))
   return { replicas, usage: usage >= int64Max || present === 0 ? usage : Math.ceil(usage / present) }
 }
 
-/** What each Pod asks for, in thousandths. Upstream: calculateRequests. */
+/** Each Pod's request, in thousandths. Upstream: calculateRequests. */
 export function requestsOf(
   pods: readonly Pod[],
   container: string,

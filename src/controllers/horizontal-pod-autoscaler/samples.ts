@@ -5,17 +5,17 @@ import { parseDuration } from "../../base/duration.ts"
 import { milliValue } from "../../base/quantity.ts"
 import { minutes, seconds, type Micros } from "../../base/time.ts"
 
-/** What a metric says of one Pod: an amount in thousandths, over the window that ended then. */
+/** One Pod's metric value in thousandths, measured over the window that ended at `at`. */
 export interface Sample {
   readonly value: number
   readonly at: Instant
   readonly windowMicros: Micros
 }
 
-/** By the names of Pods. */
+/** Samples by Pod name. */
 export type Samples = ReadonlyMap<string, Sample>
 
-/** A value as the APIs of custom and external metrics show it. */
+/** A value from the custom or external metrics API. */
 export interface MetricValue {
   readonly describedObject?: { readonly name?: string }
   readonly timestamp?: string
@@ -25,7 +25,7 @@ export interface MetricValue {
 
 const usualWindow = minutes(1)
 
-/** What whole Pods use of a resource, or one container of each. A Pod of which something is not known is left out. */
+/** Each Pod's usage of a resource, in total or for one container. Pods with incomplete data are omitted. */
 export function samplesOf(items: readonly PodMetrics[], resource: string, container: string): Samples {
   return new Map(
     items.flatMap(({ metadata, timestamp, window, containers }): [string, Sample][] => {

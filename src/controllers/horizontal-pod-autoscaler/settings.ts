@@ -1,6 +1,6 @@
 import { minutes, seconds, type Micros } from "../../base/time.ts"
 
-/** How the controller is set: flags of kube-controller-manager with their defaults, and what upstream's tests set otherwise. */
+/** The controller's settings: kube-controller-manager flags, and values that upstream's tests override. */
 export interface Settings {
   /** `--horizontal-pod-autoscaler-tolerance` */
   readonly tolerance: number
@@ -10,7 +10,7 @@ export interface Settings {
   readonly initialReadinessDelay: Micros
   /** `--horizontal-pod-autoscaler-downscale-stabilization` */
   readonly stabilization: Micros
-  /** How many times as many replicas one step may make, where the autoscaler has no behavior of its own. */
+  /** The largest factor by which one step may scale up, for an autoscaler without a behavior. */
   readonly stepFactorMax: number
   /** The gate HPAScaleToZero, which is off in 1.36. */
   readonly toZero: boolean

@@ -7,13 +7,13 @@ import { refusal, success, type Result } from "../../base/result.ts"
 import type { Reply } from "../runtime/contract.ts"
 import type { Autoscaler } from "./decision.ts"
 
-/** What is to be scaled. */
+/** The autoscaler's scaleTargetRef. */
 export const referenceOf = ({
   spec,
 }: Autoscaler): { readonly apiVersion?: string; readonly kind: string; readonly name: string } =>
   spec?.scaleTargetRef ?? { kind: "", name: "" }
 
-/** Where the server tells of the types of the target's group; undefined where the type is one that every cluster has. */
+/** The discovery path of the target's API group; undefined for a built-in kind. */
 export function typesPath(autoscaler: Autoscaler): string | undefined {
   const { apiVersion = "", kind } = referenceOf(autoscaler)
   const { group, version } = parseApiVersion(apiVersion)
@@ -28,7 +28,7 @@ interface ResourceList {
   readonly resources?: readonly { readonly name: string; readonly kind: string }[]
 }
 
-/** The path of the target's scale, which tells and takes its size whatever it is. `types`: what the server told of the types of its group. */
+/** The path of the target's scale subresource. `types` is the discovery response for its group. */
 export function scalePath(autoscaler: Autoscaler, types: Reply | undefined): Result<string> {
   const { apiVersion = "", kind, name } = referenceOf(autoscaler)
   const { group, version } = parseApiVersion(apiVersion)
@@ -49,7 +49,10 @@ export function scalePath(autoscaler: Autoscaler, types: Reply | undefined): Res
   )
 }
 
-/** A scale with another size, whatever else has changed meanwhile: upstream reads it again and tries again until that is so. */
+/**
+ * A scale with new replicas and no resourceVersion. The unconditional update stands in for upstream's retries on
+ * conflict.
+ */
 export function resized(
   { metadata: { resourceVersion: _any, ...metadata }, ...scale }: Scale,
   replicas: number,

@@ -3,7 +3,7 @@ import type { Instant } from "../../base/instant.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { allFailuresBefore, endedAt } from "./pods.ts"
 
-/** How often Pods have failed since the last one succeeded, and when the last time was. Frozen. */
+/** The number of Pod failures since the last success, and the time of the latest. Frozen. */
 export interface Failures {
   readonly count: number
   readonly last?: Instant
@@ -12,7 +12,7 @@ export interface Failures {
 const first = seconds(10)
 const most = minutes(10)
 
-/** The same with Pods that have ended since. */
+/** Updates the record with newly finished Pods. */
 export function failuresWith(known: Failures, succeeded: readonly Instant[], failed: readonly Instant[]): Failures {
   const since = succeeded.length > 0 ? Math.max(...succeeded) : -Infinity
   const after = failed.filter((at) => at > since)
@@ -21,13 +21,16 @@ export function failuresWith(known: Failures, succeeded: readonly Instant[], fai
   return after.length > 0 ? { count: known.count + after.length, last: Math.max(...after) as Instant } : known
 }
 
-/** How long the next Pod has to wait: ten seconds, twice as long after each further failure, at most ten minutes. */
+/**
+ * The remaining back-off before the next Pod. It starts at ten seconds and doubles with each failure, up to ten
+ * minutes.
+ */
 export function waitAfter({ count, last }: Failures, now: Instant, shortest = first, longest = most): Micros {
   if (count === 0 || last === undefined) return 0 as Micros
   const wait = Math.min(longest, shortest * (1 << Math.min(30, count - 1)))
   return Math.max(0, last + wait - now) as Micros
 }
 
-/** The same for an index whose last Pod that was. */
+/** The remaining back-off for an index, given its last failed Pod. */
 export const waitAfterPod = (failed: Pod | undefined, now: Instant): Micros =>
   failed ? waitAfter({ count: allFailuresBefore(failed) + 1, last: endedAt(failed) }, now) : (0 as Micros)

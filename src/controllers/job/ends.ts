@@ -1,5 +1,5 @@
 import type { Job } from "../../api/kinds/batch/job-types.ts"
 
-/** The condition that says how a Job has ended, "Complete" or "Failed"; undefined while it goes on. */
+/** A finished Job's Complete or Failed condition; undefined while it is running. */
 export const endOf = ({ status }: Job): NonNullable<NonNullable<Job["status"]>["conditions"]>[number] | undefined =>
   status?.conditions?.find(({ type, status: value }) => (type === "Complete" || type === "Failed") && value === "True")

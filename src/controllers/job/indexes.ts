@@ -1,11 +1,11 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 
-/** The completion indexes of an Indexed Job, and how a status writes several of them: "1,3-5,7". */
+/** A set of completion indexes of an Indexed Job. A status writes it as "1,3-5,7". */
 export type Indexes = ReadonlySet<number>
 
 export const indexAnnotation = "batch.kubernetes.io/job-completion-index"
 
-/** Reads them; what is none, or lies beyond the completions, is passed over. */
+/** Parses a list of indexes, skipping invalid entries and those beyond `completions`. */
 export function indexesIn(text: string | undefined, completions: number): Indexes {
   const found = new Set<number>()
   for (const part of (text ?? "").split(",")) {
@@ -16,7 +16,7 @@ export function indexesIn(text: string | undefined, completions: number): Indexe
   return found
 }
 
-/** Three and more in a row are written as a range. */
+/** Formats indexes. Three or more consecutive ones become a range. */
 export function textOf(indexes: Indexes): string {
   const runs: [first: number, last: number][] = []
   for (const index of [...indexes].toSorted((a, b) => a - b)) {
@@ -29,7 +29,7 @@ export function textOf(indexes: Indexes): string {
     .join(",")
 }
 
-/** The index that a Pod is for; undefined where it has none. */
+/** A Pod's completion index, if it has one. */
 export function indexOf({ metadata }: Pod): number | undefined {
   const text = metadata.annotations?.[indexAnnotation] ?? ""
   return /^\d{1,9}$/.test(text) ? Number(text) : undefined

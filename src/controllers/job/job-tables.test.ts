@@ -33,7 +33,7 @@ const runs = (value: Row, field: string): Indexes =>
     ),
   )
 
-/** A Pod of an index, in a phase. */
+/** A Pod with the given completion index and phase. */
 const podOf = ({ Index, Phase }: { readonly Index: string; readonly Phase: string }, i = 0): Pod =>
   ({
     metadata: {
@@ -143,7 +143,7 @@ function agrees(item: Case): boolean | undefined {
         ? failuresBefore(given(value, "pod")) === given(value, "wantResult")
         : undefined
     case "TestMatchPodFailurePolicy": {
-      // The server refuses actions that it does not know.
+      // The API server rejects unknown actions.
       if (/unknown action|disabled/.test(String(item.case))) return undefined
       const { counts, action, message } = verdictOn(given(value, "podFailurePolicy"), given(value, "failedPod"))
       return (
@@ -160,7 +160,7 @@ function agrees(item: Case): boolean | undefined {
     case "TestSyncJobWithJobPodFailurePolicy":
     case "TestSyncJobWithJobSuccessPolicy":
     case "TestSyncJobWithJobBackoffLimitPerIndex":
-      // Older ones say at once that a Job has failed.
+      // Rows without these gates expect the older behaviour, in which a Job fails immediately.
       return given(value, "enableJobManagedBy") || given(value, "enableJobPodReplacementPolicy")
         ? comesTo(value, item)
         : undefined
@@ -169,7 +169,7 @@ function agrees(item: Case): boolean | undefined {
   }
 }
 
-/** What a whole look writes last. */
+/** Checks the last status that a full sync writes. */
 function comesTo(value: Row, item: Case): boolean {
   const plain = given<Job>(value, "job")
   const job = whole({ ...plain, spec: { completionMode: "NonIndexed", ...plain.spec } } as Job)
@@ -217,10 +217,10 @@ describeTable("job", (cases) => {
     return verdict === undefined ? [] : [[`${item.id} ${item.case ?? ""}`, verdict] as const]
   })
   test.each(judged)("%s", (_id, verdict) => expect(verdict).toBe(true))
-  test("answers most of what can be asked without a cluster", () => expect(judged.length).toBeGreaterThan(70))
+  test("covers most of the rows that need no cluster", () => expect(judged.length).toBeGreaterThan(70))
 })
 
-test("failures are counted from the last success on", () => {
+test("failures are counted since the last success", () => {
   const [early, success, late] = [1, 2, 3].map((seconds) => (seconds * 1e6) as Instant) as [Instant, Instant, Instant]
   expect(failuresWith({ count: 2, last: early }, [], [late])).toEqual({ count: 3, last: late })
   expect(failuresWith({ count: 2, last: early }, [success], [early])).toEqual({ count: 0 })

@@ -19,7 +19,7 @@ const job = (name: string, script: string, spec: object = {}, restartPolicy = "N
   },
 })
 
-/** What becomes of these within so many seconds. */
+/** Applies these Jobs and runs the cluster for the given time. */
 function town(jobs: readonly object[], seconds: number): Laptop {
   const laptop = new Laptop()
   laptop.ask("kubectl apply -f -", seconds, JSON.stringify({ apiVersion: "v1", kind: "List", items: jobs }))
@@ -32,7 +32,7 @@ const ends = (laptop: Laptop, name: string): readonly string[] =>
   (read<Job>(laptop, `job ${name}`).status?.conditions ?? []).map(({ type, reason }) => `${type} ${reason}`)
 
 describe("a Job", () => {
-  it("runs so many Pods at once until enough have succeeded, and counts each once", () => {
+  it("runs `parallelism` Pods at once until enough have succeeded, and counts each once", () => {
     const laptop = town([job("work", "sleep 1", { completions: 5, parallelism: 2 })], 40)
     expect(read<Job>(laptop, "job work").status).toMatchObject({
       succeeded: 5,
@@ -48,7 +48,7 @@ describe("a Job", () => {
     ).toEqual([[], [], [], [], []])
   })
 
-  it("tries again after longer and longer waits, and gives up", () => {
+  it("retries with back-off, and fails at its backoffLimit or deadline", () => {
     const laptop = town(
       [job("bad", "exit 1", { backoffLimit: 1 }), job("slow", "sleep 600", { activeDeadlineSeconds: 3 })],
       5,
@@ -60,14 +60,14 @@ describe("a Job", () => {
     expect(laptop.ask("kubectl get pods --no-headers -l job-name=bad").split("\n")).toHaveLength(3)
   })
 
-  it("goes with its Pods when it has been over for as long as it is kept", () => {
+  it("is deleted with its Pods after ttlSecondsAfterFinished", () => {
     const laptop = town([job("brief", "exit 0", { ttlSecondsAfterFinished: 30 }), job("kept", "exit 0")], 12)
     expect(laptop.ask("kubectl get jobs,pods -o name").match(/brief/g)).toHaveLength(2)
     laptop.run(30)
     expect(laptop.ask("kubectl get jobs,pods -o name")).toMatch(/^job.batch\/kept\npod\/kept-\w+\n/)
   })
 
-  it("gives each Pod its index, waits while it is suspended, and lets its Pods go with it", () => {
+  it("gives each Pod its index, creates none while suspended, and deletes its Pods when deleted", () => {
     const laptop = town(
       [
         job("each", "echo $JOB_COMPLETION_INDEX; sleep 600", {

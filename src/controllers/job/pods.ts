@@ -7,24 +7,24 @@ import { indexAnnotation, indexOf, type Indexes } from "./indexes.ts"
 import { verdictOn } from "./policies.ts"
 
 export const kind = { apiVersion: "batch/v1", kind: "Job" }
-/** Keeps a Pod of a Job until that has counted it. */
+/** Keeps a Job's Pod until the Job has counted it. */
 export const trackingFinalizer = "batch.kubernetes.io/job-tracking"
 const failuresAnnotation = "batch.kubernetes.io/job-index-failure-count"
 const ignoredAnnotation = "batch.kubernetes.io/job-index-ignored-failure-count"
 
 export const isIndexed = ({ spec }: Job): boolean => spec?.completionMode === "Indexed"
 export const isTracked = ({ metadata }: Pod): boolean => metadata.finalizers?.includes(trackingFinalizer) === true
-/** Whether a Pod is replaced when it has ended, and not already when it is on its way out. */
+/** Whether a Pod is replaced only once it has terminated, rather than as soon as it is terminating. */
 export const waitsForEnd = ({ spec }: Job): boolean => spec?.podReplacementPolicy === "Failed"
 
-/** One that is deleted counts as failed, as it may never come to say so. */
+/** Unless the policy waits for termination, a deleted Pod counts as failed, since it may never report a final phase. */
 export const isFailed = (pod: Pod, job: Job): boolean =>
   pod.status?.phase === "Failed" ||
   (!waitsForEnd(job) && pod.metadata.deletionTimestamp !== undefined && pod.status?.phase !== "Succeeded")
 
 const instantOf = (text: string | undefined): Instant | undefined => (text ? parseInstant(text) : undefined)
 
-/** When a Pod has ended, as well as it can be told. Upstream: getFinishedTime. */
+/** The best available estimate of when a Pod finished. Upstream: getFinishedTime. */
 export function endedAt({ metadata, status }: Pod): Instant {
   const all = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])]
   const times = all.map(({ state }) => instantOf(state?.terminated?.finishedAt))
@@ -42,12 +42,12 @@ export function endedAt({ metadata, status }: Pod): Instant {
 }
 
 const numberIn = (pod: Pod, name: string): number => Number(pod.metadata.annotations?.[name] ?? 0) || 0
-/** How often the index of a Pod had failed before. */
+/** How many times a Pod's index failed before this Pod. */
 export const failuresBefore = (pod: Pod): number => numberIn(pod, failuresAnnotation)
-/** The same with those that a policy ignores: they only make the next try wait. */
+/** Like {@link failuresBefore}, plus the failures that a policy ignores. Those only lengthen the back-off. */
 export const allFailuresBefore = (pod: Pod): number => failuresBefore(pod) + numberIn(pod, ignoredAnnotation)
 
-/** What the Pod that takes the place of a failed one says of its index. */
+/** The index failure counts for the Pod that replaces a failed one. */
 export function failuresAfter(
   job: Job,
   failed: Pod | undefined,
@@ -60,7 +60,7 @@ export function failuresAfter(
   }
 }
 
-/** Whether a failed Pod ends its index for good, where each index has its own limit. */
+/** Whether a failed Pod makes its index fail permanently, with backoffLimitPerIndex. */
 export function endsIndex(job: Job, pod: Pod): boolean {
   if (!isFailed(pod, job)) return false
   const { action } = verdictOn(job.spec?.podFailurePolicy, pod)
@@ -71,8 +71,8 @@ export function endsIndex(job: Job, pod: Pod): boolean {
 }
 
 /**
- * Failed Pods that are kept until their index has its next one, which takes over how often that has failed: of each index the one that
- * has failed last. Upstream: getPodsWithDelayedDeletionPerIndex.
+ * The last failed Pod of each index. It is kept until its replacement exists and has taken over its failure count.
+ * Upstream: getPodsWithDelayedDeletionPerIndex.
  */
 export function keptForNext(
   job: Job,
@@ -98,14 +98,14 @@ export function keptForNext(
   return kept
 }
 
-/** What the name of a Pod for an index begins with: at most as long as a generated name may be. */
+/** The generateName of an index's Pod, truncated to the maximum length. */
 export function nameStart(job: string, index: number): string {
   const suffix = `-${index}-`
   return `${job.slice(0, generatedMax - suffix.length)}${suffix}`
 }
 const generatedMax = 58
 
-/** The template made a Pod, for an index of an Indexed Job; the server names it. */
+/** A Pod from the template, with its index if the Job is Indexed. The API server generates its name. */
 export function podFor(job: Job, index?: number, failed?: Pod): JsonObject {
   const {
     metadata: { name, namespace = "" },

@@ -6,14 +6,17 @@ type Spec = NonNullable<IJob["spec"]>
 type FailurePolicy = NonNullable<Spec["podFailurePolicy"]>
 type Rule = FailurePolicy["rules"][number]
 
-/** What a failed Pod means for its Job: whether it counts, which rule says so, and in which words the Job fails of it. */
+/**
+ * The result of matching a failed Pod against podFailurePolicy: whether it counts, the rule's action, and the message
+ * if the Job fails.
+ */
 export interface Verdict {
   readonly counts: boolean
   readonly action?: Rule["action"]
   readonly message?: string
 }
 
-/** The first rule that fits a failed Pod decides. Upstream: matchPodFailurePolicy. */
+/** Applies the first rule that matches a failed Pod. Upstream: matchPodFailurePolicy. */
 export function verdictOn(policy: FailurePolicy | undefined, pod: Pod): Verdict {
   for (const [at, rule] of (policy?.rules ?? []).entries()) {
     const why = rule.onExitCodes ? exitWords(rule.onExitCodes, pod) : conditionWords(rule.onPodConditions ?? [], pod)
@@ -56,7 +59,7 @@ function conditionWords(
   return found && `Pod ${namespace}/${name} has condition ${found.type}`
 }
 
-/** The words for which a Job counts as done before all its indexes are; undefined where it does not. Upstream: matchSuccessPolicy. */
+/** The success message if a successPolicy rule is met; otherwise undefined. Upstream: matchSuccessPolicy. */
 export function successWords(
   policy: Spec["successPolicy"],
   completions: number,

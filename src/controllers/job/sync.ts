@@ -10,29 +10,32 @@ import { successWords, verdictOn } from "./policies.ts"
 
 export type Condition = NonNullable<NonNullable<Job["status"]>["conditions"]>[number]
 
-/** What a look at a Job has found out, before anything is done. */
+/** The observed state of a Job at the start of a sync. */
 export interface Scene {
   readonly job: Job
   readonly pods: readonly Pod[]
   readonly active: readonly Pod[]
   readonly now: Instant
-  /** How often Pods have failed lately, these ones included. */
+  /** The failure record, including newly finished Pods. */
   readonly failures: Failures
-  /** Of an Indexed Job: what has succeeded before, and by now; what has failed for good; the failed Pods that wait for their next one. */
+  /**
+   * For an Indexed Job: the succeeded indexes before and after this sync, the permanently failed ones, and the failed
+   * Pods that await a replacement.
+   */
   readonly before: Indexes
   readonly succeeded: Indexes
   readonly lost: Indexes
   readonly kept: ReadonlyMap<number, Pod>
 }
 
-/** Makes Pods, for these indexes or so many without one, or takes some away; or waits for so long. */
+/** The Pods to create (by index, or undefined without one), the Pods to delete, and the back-off to wait. */
 export interface Moves {
   readonly create: readonly (number | undefined)[]
   readonly remove: readonly Pod[]
   readonly wait: Micros
 }
 
-/** Pods made or deleted in one go. */
+/** The most Pods to create or delete in one sync. */
 const burst = 500
 
 const uncountedIn = ({ status }: Job): readonly string[] => [
@@ -40,7 +43,7 @@ const uncountedIn = ({ status }: Job): readonly string[] => [
   ...(status?.uncountedTerminatedPods?.failed ?? []),
 ]
 
-/** Pods that have ended, and that nothing says of yet. Upstream: getNewFinishedPods. */
+/** Finished Pods that the status does not include yet. Upstream: getNewFinishedPods. */
 function newlyEnded(job: Job, pods: readonly Pod[], test: (pod: Pod) => boolean): readonly Pod[] {
   const known = uncountedIn(job)
   const counts = (pod: Pod): boolean => !isIndexed(job) || (indexOf(pod) ?? Infinity) < (job.spec?.completions ?? 0)
@@ -49,7 +52,7 @@ function newlyEnded(job: Job, pods: readonly Pod[], test: (pod: Pod) => boolean)
 
 const hasSucceeded = ({ status }: Pod): boolean => status?.phase === "Succeeded"
 
-/** `counted`: Pods that are among the known failures, or successes, already. */
+/** `counted` has the uids of the Pods that the failure record already includes. */
 export function sceneOf(
   job: Job,
   pods: readonly Pod[],
@@ -101,7 +104,7 @@ export const conditionOf = (type: string, reason: string, message: string, now: 
 
 const noMoves: Moves = { create: [], remove: [], wait: 0 as Micros }
 
-/** How a Job is over, or what is to be done so that it goes on. */
+/** The Job's target condition if it is finishing, or else the Pod changes to make. */
 export function outcomeOf(scene: Scene): { readonly target: Condition | undefined; readonly moves: Moves } {
   const {
     job: { metadata, spec },
@@ -122,7 +125,10 @@ export function outcomeOf(scene: Scene): { readonly target: Condition | undefine
   }
 }
 
-/** Whether the Job is over, and how: it says so first as a target, and finally when all its Pods are counted and gone. Upstream: syncJob. */
+/**
+ * The SuccessCriteriaMet or FailureTarget condition, if the Job is finishing. The final condition follows once all Pods
+ * are counted and terminated. Upstream: syncJob.
+ */
 function targetOf(scene: Scene): Condition | undefined {
   const { job, pods, now, succeeded, lost } = scene
   const { spec, status } = job
@@ -149,7 +155,7 @@ function targetOf(scene: Scene): Condition | undefined {
   return words === undefined ? undefined : conditionOf("SuccessCriteriaMet", "SuccessPolicy", words, now)
 }
 
-/** Containers that are started again in their Pods count as tries, too. */
+/** With restartPolicy OnFailure, container restarts count towards backoffLimit too. */
 function restartsTooOften({ spec }: Job, pods: readonly Pod[]): boolean {
   if (spec?.template?.spec?.restartPolicy !== "OnFailure") return false
   const alive = pods.filter(({ status }) => status?.phase === "Running" || status?.phase === "Pending")
@@ -159,7 +165,7 @@ function restartsTooOften({ spec }: Job, pods: readonly Pod[]): boolean {
   return restarts >= Math.max(1, spec.backoffLimit ?? 6)
 }
 
-/** When a Job has been active for as long as it may; Infinity where it may for ever, or has not begun. */
+/** When activeDeadlineSeconds expires; Infinity if there is no deadline or the Job is not started. */
 export function deadlineOf({ spec, status }: Job): number {
   const began = status?.startTime && !spec?.suspend ? parseInstant(status.startTime) : undefined
   return began === undefined || spec?.activeDeadlineSeconds === undefined
@@ -167,7 +173,7 @@ export function deadlineOf({ spec, status }: Job): number {
     : began + seconds(spec.activeDeadlineSeconds)
 }
 
-/** What is missing, or too much, while the Job goes on. Upstream: manageJob. */
+/** The Pods to create or delete for a running Job. Upstream: manageJob. */
 function movesOf(scene: Scene): Moves {
   const { job, pods, active, now, failures, succeeded, lost, kept } = scene
   const { spec } = job
@@ -200,7 +206,7 @@ function movesOf(scene: Scene): Moves {
   }
 }
 
-/** Pods without an index that is wanted, and doubles, go in any case; then those that are worth least. */
+/** Pods with an invalid or duplicate index are always deleted. Further Pods follow in the ReplicaSet deletion order. */
 function surplusOf(job: Job, active: readonly Pod[], count: number, now: Instant): readonly Pod[] {
   const ranked = (pods: readonly Pod[]): readonly Pod[] =>
     pods
@@ -212,7 +218,7 @@ function surplusOf(job: Job, active: readonly Pod[], count: number, now: Instant
   return [...needless, ...ranked(others).slice(0, Math.max(0, count - needless.length))]
 }
 
-/** Of several Pods for an index the one that is worth most stays. */
+/** Pods with an invalid or duplicate index. Of duplicates, the last in deletion order is kept. */
 export function needlessOf(ranked: readonly Pod[], completions: number): readonly Pod[] {
   const best = new Map(
     ranked.flatMap((pod) => {

@@ -9,17 +9,20 @@ import { readyIn, type Condition, type Moves, type Scene } from "./sync.ts"
 
 export type Status = NonNullable<Job["status"]>
 
-/** How Pods that have ended come into the counts: their uids are written down, then they are let go, then they are counted. So each counts once, whatever fails. */
+/**
+ * The steps that count each finished Pod exactly once, even if a request fails: write its uid to the status, remove its
+ * finalizer, then move it into the counters.
+ */
 export interface Tracked {
   readonly noted: Status
   readonly release: readonly Pod[]
   readonly counted: Status
 }
 
-/** A status has room for the uids of so many. */
+/** The maximum number of uids in uncountedTerminatedPods. */
 const uncountedMax = 500
 
-/** What the status says of the Pods that there are, after these moves. */
+/** The status with the Pod counts that these changes will produce. */
 function present({ job, pods, active, now }: Scene, { create, remove }: Moves, isOver: boolean): Status {
   const left = isOver ? [] : active.filter((pod) => !remove.includes(pod))
   const began = job.status?.startTime ?? (job.spec?.suspend ? undefined : formatTime(now))
@@ -33,7 +36,10 @@ function present({ job, pods, active, now }: Scene, { create, remove }: Moves, i
   }
 }
 
-/** Whether a Pod that has ended can be let go; failed ones may still have to tell their next one how often that was. */
+/**
+ * Whether a finished Pod's finalizer can be removed. A failed Pod may still be needed to pass its failure count to its
+ * replacement.
+ */
 function canGo({ job, kept }: Scene, pod: Pod, isOver: boolean): boolean {
   if (job.metadata.deletionTimestamp !== undefined || isOver || pod.status?.phase === "Succeeded") return true
   return isFailed(pod, job) && kept.get(indexOf(pod) ?? -1) !== pod
@@ -82,7 +88,7 @@ export function track(scene: Scene, moves: Moves, target: Condition | undefined)
   return { noted, release, counted: tidy(countedIn(noted, (uid) => gone.has(uid), isIndexed(job))) }
 }
 
-/** Uids of Pods that are not kept any more become numbers. */
+/** Moves the uids of Pods without a finalizer into the counters. */
 function countedIn(status: Status, isGone: (uid: string) => boolean, indexed: boolean): Status {
   const { succeeded = [], failed = [] } = status.uncountedTerminatedPods ?? {}
   return {
@@ -103,7 +109,7 @@ export const withCondition = ({ conditions = [] }: Status, condition: Condition)
       )
     : [...conditions, condition]
 
-/** The end of a Job, once none of its Pods is uncounted or on its way out; undefined before. */
+/** The final status of a Job, once no Pod is uncounted or terminating; undefined until then. */
 export function ended(status: Status, target: Condition | undefined, now: Instant): Status | undefined {
   const { uncountedTerminatedPods: { succeeded = [], failed = [] } = {}, terminating = 0 } = status
   if (!target || succeeded.length + failed.length > 0 || terminating > 0) return undefined
@@ -116,7 +122,7 @@ export function ended(status: Status, target: Condition | undefined, now: Instan
   }
 }
 
-/** Without what the API leaves out: counts of nothing, empty lists. */
+/** Omits zero counts and empty lists, as the API does. */
 function tidy({
   active,
   succeeded,

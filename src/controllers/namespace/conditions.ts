@@ -1,19 +1,19 @@
 import { formatTime, type Instant } from "../../base/instant.ts"
 import { conditionIn, type Condition } from "../conditions.ts"
 
-/** What an attempt at emptying a namespace found. */
+/** The result of an attempt to delete a namespace's content. */
 export interface Findings {
-  /** How many objects are left of each type that has any: "pods." and "deployments.apps", as the message names them. */
+  /** The number of remaining objects by type, keyed as in the message: "pods.", "deployments.apps". */
   readonly remaining: Readonly<Record<string, number>>
-  /** How many of them each finalizer holds. */
+  /** The number of remaining objects with each finalizer. */
   readonly finalizers: Readonly<Record<string, number>>
-  /** What should have gone and did not, and what the server refused. */
+  /** Errors for objects that should have been deleted, and for refused requests. */
   readonly errors: readonly string[]
   /** The group versions that could not be discovered, which may hold more objects. */
   readonly undiscovered?: readonly string[]
 }
 
-/** The conditions of a namespace that is going, in their order, with what they say where all is well. */
+/** The conditions of a terminating namespace, in order, with their reasons and messages when there is no problem. */
 const healthy: readonly (readonly [type: string, reason: string, message: string])[] = [
   ["NamespaceDeletionDiscoveryFailure", "ResourcesDiscovered", "All resources successfully discovered"],
   ["NamespaceDeletionGroupVersionParsingFailure", "ParsedGroupVersions", "All legacy kube types successfully parsed"],
@@ -28,7 +28,7 @@ const healthy: readonly (readonly [type: string, reason: string, message: string
 
 type News = Omit<Condition, "lastTransitionTime">
 
-/** What the findings say that is not well. */
+/** The conditions for the problems that an attempt found. */
 export function complaints({ remaining, finalizers, errors, undiscovered = [] }: Findings): readonly News[] {
   const listOf = (counts: Readonly<Record<string, number>>, text: (name: string, count: number) => string): string =>
     Object.entries(counts)
@@ -68,7 +68,10 @@ export function complaints({ remaining, finalizers, errors, undiscovered = [] }:
   return told
 }
 
-/** The conditions as they are now, each where it was; the time of one that says the same stays. Undefined where nothing changes. */
+/**
+ * The updated conditions, in their existing order. lastTransitionTime changes only with the status. Returns undefined
+ * if nothing changed.
+ */
 export function updatedConditions(
   present: readonly Condition[],
   news: readonly News[],

@@ -11,15 +11,15 @@ const everyType = builtinRegistry.kinds.filter(
   ({ namespaced, verbs }) => namespaced && verbs.includes("deletecollection"),
 )
 
-/** A type of which a namespace may hold objects. */
+/** A namespaced resource type. */
 export type Emptied = Pick<Kind, "group" | "version" | "plural" | "namespaced">
 
-/** What a namespace may hold, in discovery order and in each group's preferred version. */
+/** The built-in namespaced types, in discovery order and in each group's preferred version. */
 export const types: readonly Kind[] = everyType.filter(
   (kind, i) => everyType.findIndex(({ group, plural }) => group === kind.group && plural === kind.plural) === i,
 )
 
-/** Where a server tells of the types in groups that are no part of the API itself, by its answer to `/apis`. */
+/** The discovery paths of the API groups that are not built in, from the response to `/apis`. */
 export function customVersions(groups: Reply | undefined): readonly string[] {
   const { groups: all = [] } = (groups?.body ?? {}) as {
     readonly groups?: readonly {
@@ -32,7 +32,7 @@ export function customVersions(groups: Reply | undefined): readonly string[] {
     .flatMap(({ versions }) => versions.map(({ groupVersion }) => `/apis/${groupVersion}`))
 }
 
-/** The types that namespaces hold by what the server told of each version, once each. */
+/** The distinct namespaced types in these discovery responses. */
 export function customTypes(replies: readonly (Reply | undefined)[]): readonly Emptied[] {
   const all = replies.flatMap(typesIn)
   return all.filter(
@@ -49,7 +49,7 @@ function typesIn(reply: Reply | undefined): readonly Emptied[] {
       readonly verbs: readonly string[]
     }[]
   }
-  // What is only measured can't be deleted.
+  // Skips read-only resources, such as metrics.
   return resources
     .filter(({ name, namespaced, verbs }) => namespaced && !name.includes("/") && verbs.includes("deletecollection"))
     .map(({ name }) => ({ ...parseApiVersion(groupVersion), plural: name, namespaced: true }))
@@ -57,23 +57,26 @@ function typesIn(reply: Reply | undefined): readonly Emptied[] {
 
 export const isPods = ({ group, plural }: Emptied): boolean => group === "" && plural === "pods"
 
-/** What the server says to the deletion of a collection: its objects as they were deleted. */
+/** The response to deleting a collection: its objects as of their deletion. */
 export interface Deleted {
   readonly items: readonly ApiObject[]
 }
 
-/** What is left of a type after its collection was deleted. */
+/** The objects that remain after a collection was deleted. */
 export interface Left extends Findings {
-  /** Seconds after which it makes sense to look again; 0 where it should be gone already. */
+  /** The estimated seconds until they are gone; 0 if they should be gone already. */
   readonly estimate: number
 }
 
 const nothing: Left = { remaining: {}, finalizers: {}, errors: [], estimate: 0 }
 
-/** How long what finalizers hold is given. */
+/** The estimate for objects that are held by finalizers. */
 const finalizerSeconds = 15
 
-/** What is left of one type, by the answer to its deletion. (Upstream lists the type before and after.) */
+/**
+ * The remaining objects of one type, from the response to its deletion. Upstream lists the type before and after
+ * instead.
+ */
 export function leftOf(kind: Emptied, { items }: Deleted, namespace: Namespace, now: Instant): Left {
   const left = items.filter(
     ({ metadata }) => (metadata.finalizers?.length ?? 0) > 0 || (metadata.deletionGracePeriodSeconds ?? 0) > 0,
@@ -90,7 +93,10 @@ export function leftOf(kind: Emptied, { items }: Deleted, namespace: Namespace, 
   return { remaining, finalizers, errors: [error], estimate: 0 }
 }
 
-/** The longest grace period of a Pod that has not ended, unless so much time has passed since the namespace was deleted. */
+/**
+ * The longest grace period of a Pod that has not terminated, or 0 if that much time has passed since the namespace was
+ * deleted.
+ */
 function graceLeft(pods: readonly Pod[], { metadata }: Namespace, now: Instant): number {
   const running = pods.filter(({ status }) => status?.phase !== "Succeeded" && status?.phase !== "Failed")
   const longest = running.reduce((most, { spec }) => Math.max(most, spec?.terminationGracePeriodSeconds ?? 0), 0)
@@ -98,7 +104,7 @@ function graceLeft(pods: readonly Pod[], { metadata }: Namespace, now: Instant):
   return passed >= longest ? 0 : longest
 }
 
-/** What is left of several types together. */
+/** Sums the remaining objects of several types. */
 export function together(parts: readonly Left[]): Left {
   const sum = (counts: readonly Readonly<Record<string, number>>[]): Record<string, number> => {
     const total: Record<string, number> = {}

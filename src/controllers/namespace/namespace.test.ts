@@ -22,7 +22,7 @@ const podOf = (seconds: number): object => ({
   spec: { nodeName: "node-1", terminationGracePeriodSeconds: seconds, containers: [{ name: "web", image: "nginx" }] },
 })
 
-/** A namespace with contents, and the test as its kubelet. */
+/** A namespace with these objects. The test acts as the kubelet. */
 function filled(...contents: readonly (readonly [path: string, object: object])[]): Workloads {
   const world = new Workloads({ hide: / events |root-ca|service-account-controller/ })
   world.create("/api/v1/namespaces", made)
@@ -41,7 +41,7 @@ const conditionsOf = (world: Workloads): Readonly<Record<string, string>> => {
 }
 
 describe("a namespace that is deleted", () => {
-  it("goes after five seconds, with what is in it", () => {
+  it("is removed after five seconds, with its content", () => {
     const world = filled(["configmaps", settings()])
     world.play("DELETE /api/v1/namespaces/shop\nrun 4900ms")
     expect(world.object("configmaps/shop/settings")).toBeDefined()
@@ -50,7 +50,7 @@ describe("a namespace that is deleted", () => {
     expect(world.object("namespaces/shop")).toBeUndefined()
   })
 
-  it("keeps everything else until the last Pod is gone, and looks for it at once where its time is over", () => {
+  it("keeps its other content until the last Pod is gone, and retries quickly once the grace period has passed", () => {
     const world = filled(["configmaps", settings()], ["pods", podOf(2)])
     remove(world)
     expect(conditionsOf(world)).toEqual({
@@ -62,7 +62,7 @@ describe("a namespace that is deleted", () => {
     expect(world.object("namespaces/shop")).toBeUndefined()
   })
 
-  it("gives Pods half their grace period before it looks again", () => {
+  it("waits half the Pods' grace period before retrying", () => {
     const world = filled(["pods", podOf(60)])
     remove(world)
     world.play(`DELETE /api/v1/namespaces/shop/pods/web {"gracePeriodSeconds":0}\nrun 3s`)
@@ -71,7 +71,7 @@ describe("a namespace that is deleted", () => {
     expect(world.object("namespaces/shop")).toBeUndefined()
   })
 
-  it("is held by a finalizer, says so, and tries again", () => {
+  it("is blocked by a finalizer, reports it in its conditions, and retries", () => {
     const world = filled(["configmaps", settings(["example.com/hold"])])
     remove(world)
     expect(conditionsOf(world)).toEqual({
@@ -84,7 +84,7 @@ describe("a namespace that is deleted", () => {
     expect(world.object("namespaces/shop")).toBeUndefined()
   })
 
-  it("takes custom resources along, too", () => {
+  it("has its custom resources deleted too", () => {
     const world = filled()
     const versions = ["v1", "v1beta1"].map((name) => ({
       name,
@@ -113,7 +113,7 @@ describe("a namespace that is deleted", () => {
     expect(world.object("namespaces/shop")).toBeUndefined()
   })
 
-  it("hears once from a ReplicaSet that misses its Pods", () => {
+  it("refuses only one request from a ReplicaSet that tries to replace its Pods", () => {
     const set = {
       apiVersion: "apps/v1",
       kind: "ReplicaSet",
@@ -129,7 +129,7 @@ describe("a namespace that is deleted", () => {
     ).toHaveLength(1)
   })
 
-  it("is emptied although the API server was away when its time came", () => {
+  it("is emptied even if the API server was down at the first attempt", () => {
     const world = filled(["configmaps", settings()], ["pods", podOf(2)])
     world.play(
       "DELETE /api/v1/namespaces/shop\nrun 4500ms\nhang kube-apiserver on control-plane\nrun 3s\nresume kube-apiserver on control-plane\nrun 1s",
@@ -138,7 +138,7 @@ describe("a namespace that is deleted", () => {
     expect(world.object("namespaces/shop")).toBeUndefined()
   })
 
-  it("is emptied type by type: none is asked for before the one before it is answered", () => {
+  it("is emptied one type at a time, waiting for each response", () => {
     const world = filled(["configmaps", settings()])
     remove(world)
     const { audit } = world.state<{ readonly audit: Audit }>("control-plane", "kube-apiserver")
@@ -149,7 +149,7 @@ describe("a namespace that is deleted", () => {
     expect(asked.every(({ at }, i) => at > (asked[i - 1]?.answeredAt ?? 0))).toBe(true)
   })
 
-  it("is asked about each type once, Pods first", () => {
+  it("has each namespaced type listed once, including Pods", () => {
     expect(types.some(({ plural }) => plural === "pods")).toBe(true)
     expect(new Set(types.map(({ group, plural }) => `${plural}.${group}`)).size).toBe(types.length)
     expect(types.every(({ namespaced }) => namespaced)).toBe(true)
@@ -161,7 +161,7 @@ const same = (a: unknown, b: unknown): boolean => equalJson(a as Json, b as Json
 const untimed = (conditions: readonly Condition[] = []): readonly object[] =>
   conditions.map(({ lastTransitionTime: _time, ...rest }) => rest)
 
-/** Whether the rules say what upstream's table expects; of a condition that only has a type and a status the rest is taken as absent. */
+/** Checks a row of upstream's table. A condition with only a type and a status is taken to have no other fields. */
 function agrees({ test: name, value = {} as Row }: Case): boolean | undefined {
   if (name === "TestUpdateConditions") {
     const status = given<{ conditions?: Condition[] }>(value, "startingStatus")

@@ -26,35 +26,35 @@ import {
   type Left,
 } from "./content.ts"
 
-/** So long others may still see the namespace as it was. */
+/** The delay before deleting content, because other components may not have seen the namespace's deletion yet. */
 const pause = seconds(5)
 const retryFirst = millis(5)
 const retryMax = seconds(60)
 const retryTypes = seconds(1)
 
-/** Where the emptying of a namespace stands. */
+/** The progress of deleting a namespace's content. */
 interface Progress {
   readonly uid: string
-  /** The revision of the namespace that was reckoned with. */
+  /** The last resourceVersion of the namespace that was processed. */
   readonly seen: string
-  /** When the next attempt is due; undefined while one is under way. */
+  /** When the next attempt is due; undefined during an attempt. */
   readonly due: Micros | undefined
   readonly step: "idle" | "pods" | "types" | "rest" | "empty"
   readonly failures: number
-  /** The types that custom resources have besides. */
+  /** The custom resource types that discovery found. */
   readonly custom: readonly Emptied[]
   readonly undiscovered?: readonly string[]
 }
 
 /**
- * The namespace controller: empties namespaces that are going, Pods first and then all other types, and lets them go when nothing is
- * left. Woken by namespaces that are going, each time they change, but it looks 5 s later; what is in them wakes nobody: it tries again,
- * soon where something should have gone already, later where grace periods or finalizers hold it.
+ * The namespace controller: deletes the content of terminating namespaces, Pods first, and removes its finalizer once
+ * nothing is left. It runs 5 s after each change of a terminating namespace. It does not watch the content but retries:
+ * quickly if something should already be gone, and later if grace periods or finalizers hold it.
  */
 export const namespace: Controller = {
   name: "namespace",
   account: "namespace-controller",
-  // Twenty and a hundred times the usual, as it has a request for each type there is.
+  // 20 times the default QPS and 100 times the burst, because it sends a request for every type.
   qps: 400,
   burst: 3_000,
   workers: 10,
@@ -85,7 +85,7 @@ const answerKey = (name: string, kind: Emptied): string => `${name}|${kind.plura
 const forgotten = (name: string, custom: readonly Emptied[] = []): Readonly<Record<string, null>> =>
   Object.fromEntries([name, ...[...types, ...custom].map((kind) => answerKey(name, kind))].map((key) => [key, null]))
 
-/** What is known, with the look that each change of the namespace asks for. */
+/** The stored progress, with an attempt scheduled if the namespace has changed. */
 function reckon({ metadata: { name, uid = "", resourceVersion = "" } }: Namespace, view: View): Progress {
   const known = view.memory<Progress>(name)
   if (known?.uid === uid && known.seen === resourceVersion) return known
@@ -96,7 +96,7 @@ function reckon({ metadata: { name, uid = "", resourceVersion = "" } }: Namespac
 
 const sooner = (a: Micros | undefined, b: Micros): Micros => Math.min(a ?? b, b) as Micros
 
-/** Waits for the next attempt, which begins with the Pods. */
+/** Waits for the next attempt, which starts with the Pods. */
 function idle(found: Namespace, progress: Progress, view: View): Plan {
   const { name } = found.metadata
   if (progress.due !== undefined && progress.due > view.now)
@@ -119,7 +119,7 @@ function idle(found: Namespace, progress: Progress, view: View): Plan {
   }
 }
 
-/** Deletes all objects of a type, and keeps what the server says. */
+/** Deletes all objects of a type, and stores the response. */
 const emptied = ({ metadata: { name } }: Namespace, kind: Emptied): Write => ({
   method: "DELETE",
   path: collectionPath(kind, name),
@@ -127,7 +127,7 @@ const emptied = ({ metadata: { name } }: Namespace, kind: Emptied): Write => ({
   keep: answerKey(name, kind),
 })
 
-/** What is left of those types; the requests to be sent again where the server has not answered one. */
+/** The remaining objects of these types, or the requests to resend if some got no response. */
 function leftIn(
   found: Namespace,
   kinds: readonly Emptied[],
@@ -142,17 +142,17 @@ function leftIn(
   return unanswered.length > 0 ? { unanswered } : together(parts)
 }
 
-/** Everything else waits until the last Pod is gone; then the server is asked which types there are. */
+/** Other types wait until the last Pod is gone. Discovery comes next. */
 function afterPods(found: Namespace, progress: Progress, view: View): Plan {
   const left = leftIn(found, types.filter(isPods), view)
   if ("unanswered" in left) return write(found, "namespace/pods-first", left.unanswered)
-  // While Pods remain the conditions say only what went wrong.
+  // While Pods remain, the conditions report only errors.
   if (Object.keys(left.remaining).length > 0)
     return report(found, { ...left, remaining: {}, finalizers: {} }, left.estimate, progress, view)
   return discover(found, { ...progress, step: "types" }, view)
 }
 
-/** Asks for the groups that are no part of the API itself, and for the types in them. */
+/** Discovers the API groups that are not built in, and their types. */
 function discover(found: Namespace, progress: Progress, view: View): Plan {
   const { name } = found.metadata
   const key = (path: string): string => `${name}|${path}`
@@ -197,7 +197,7 @@ const forgetting = (keys: readonly string[]): Readonly<Record<string, null>> =>
 
 function afterRest(found: Namespace, progress: Progress, view: View): Plan {
   const left = leftIn(found, [...types, ...progress.custom], view)
-  // A type whose definition has gone meanwhile is no more.
+  // Run discovery again, in case a custom type's definition was deleted meanwhile.
   if ("unanswered" in left)
     return progress.custom.length > 0
       ? discover(found, { ...progress, step: "types" }, view)
@@ -205,7 +205,7 @@ function afterRest(found: Namespace, progress: Progress, view: View): Plan {
   return report(found, { ...left, undiscovered: progress.undiscovered ?? [] }, left.estimate, progress, view)
 }
 
-/** Writes the conditions where they changed, and sets the time of the next attempt; where nothing is left, that was the last one. */
+/** Updates the conditions if they changed, and schedules the next attempt unless nothing is left. */
 function report(found: Namespace, findings: Findings, estimate: number, progress: Progress, view: View): Plan {
   const { name } = found.metadata
   const hasFailed = findings.errors.length > 0 || (findings.undiscovered?.length ?? 0) > 0
@@ -256,7 +256,7 @@ function report(found: Namespace, findings: Findings, estimate: number, progress
   }
 }
 
-/** What remains, and what holds it. */
+/** The remaining objects and their finalizers, for an explanation. */
 function aboutLeft({ remaining, finalizers, errors }: Findings): JsonObject {
   const listed = (counts: Readonly<Record<string, number>>): string =>
     Object.entries(counts)
@@ -270,7 +270,7 @@ function aboutLeft({ remaining, finalizers, errors }: Findings): JsonObject {
   }
 }
 
-/** Nothing is left: the namespace may go, unless others hold it too. */
+/** Removes the `kubernetes` finalizer from an empty namespace. Other finalizers may still hold it. */
 function finalize(found: Namespace, progress: Progress): Plan {
   const { name } = found.metadata
   if (!found.spec?.finalizers?.includes("kubernetes"))
@@ -292,7 +292,7 @@ function finalize(found: Namespace, progress: Progress): Plan {
   return { ...write(found, "namespace/empty", [last]), remember: { [name]: progress } }
 }
 
-/** One type after the other. (Upstream in no order.) */
+/** Deletes one type at a time. Upstream's order is unspecified. */
 const inTurn = (found: Namespace, writes: readonly Write[]): Plan & { type: "write" } => ({
   ...write(found, "namespace/no-pods-left", writes),
   inTurn: true,

@@ -30,24 +30,24 @@ interface Lease extends ApiObject {
   spec?: { renewTime?: string }
 }
 
-/** What the controller remembers of a node's signs of life. */
+/** The controller's record of a node's heartbeats. */
 export interface Health {
   readonly uid: string
-  /** When a look last found something new: a renewed Lease, or a newer status. */
+  /** The last monitor tick that found a renewed Lease or a newer status. */
   readonly probedAt: Micros
   readonly renewTime: string
   readonly heartbeat: string
-  /** Whether the node has been registered with this controller: it was told by an event. */
+  /** Whether the RegisteredNode Event has been recorded for this node. */
   readonly known: boolean
-  /** Whether a look found that it is to be marked for eviction; its zone says when. */
+  /** Whether the node is queued for a NoExecute taint. Its zone's rate limit decides when it gets one. */
   readonly marked: boolean
-  /** As what the node counts in which zone. */
+  /** The node's zone, and how it counts in that zone's health. */
   readonly counted: Counted
-  /** The exchange of taints against scheduling that was begun last. */
+  /** The most recently started update of its NoSchedule taints. */
   readonly swap: Swap | undefined
 }
 
-/** Taints to be added, then taints to be taken away, by key. */
+/** The keys of the taints to add, and then of those to remove. */
 export interface Swap {
   readonly add: readonly string[]
   readonly remove: readonly string[]
@@ -66,7 +66,7 @@ const startupGrace = seconds(60)
 const periodOf = ({ config }: View): Micros => config.nodeMonitor?.period ?? monitorPeriod
 export const graceOf = ({ config }: View): Micros => config.nodeMonitor?.grace ?? monitorGrace
 
-/** The next look at all nodes: strictly later than now. */
+/** The next monitor tick, strictly after now. */
 export const nextLook = (view: View): Micros => nextOnGrid(view.beganAt, periodOf(view), view.now)
 
 export const conditionOf = (node: Node, type: string): NodeCondition | undefined =>
@@ -75,15 +75,15 @@ export const conditionOf = (node: Node, type: string): NodeCondition | undefined
 export const zoneOf = ({ metadata: { labels } }: Node): string =>
   `${labels?.["topology.kubernetes.io/region"] ?? ""}:${labels?.["topology.kubernetes.io/zone"] ?? ""}`
 
-/** What a version of a Node says of its life. */
+/** The health facts of one version of a Node. */
 interface Signs {
   readonly heartbeat: string
-  /** Whether anybody has reported on it. */
+  /** Whether it has ever had a Ready condition. */
   readonly reported: boolean
   readonly counted: Counted
 }
 
-// A Node changes every five minutes, and is looked at with every Lease that is renewed, each ten seconds.
+// Memoized, because a Node changes every five minutes but is read on every Lease renewal, every ten seconds.
 const signsOf = derived((node: Node): Signs => {
   const heartbeat = (node.status?.conditions ?? [])
     .map(({ type, status, lastHeartbeatTime = "" }) => `${type}=${status}@${lastHeartbeatTime}`)
@@ -91,7 +91,7 @@ const signsOf = derived((node: Node): Signs => {
   return { heartbeat, reported: conditionOf(node, "Ready") !== undefined, counted: countedAs(node) }
 })
 
-/** Nodes with that label come and go as they like, and say nothing about their zone. */
+/** Nodes with the exclude-disruption label do not count towards their zone's health. */
 function countedAs(node: Node): Counted {
   const excluded = node.metadata.labels?.["node.kubernetes.io/exclude-disruption"] !== undefined
   return {
@@ -100,12 +100,12 @@ function countedAs(node: Node): Counted {
   }
 }
 
-/** What is known of the node's signs of life after this moment: news that came now are found by the next look. */
+/** Updates a node's health record. A heartbeat that arrives now is dated to the next monitor tick. */
 export function observeHealth(node: Node, had: Health | undefined, view: View): Health {
   const renewed = leaseOf(node, view)?.spec?.renewTime ?? ""
   const uid = node.metadata.uid ?? ""
   const { heartbeat, counted } = signsOf(node)
-  // A Node that comes back under its name between two looks is the same to the controller, as upstream.
+  // As upstream, a Node recreated under the same name between two ticks still counts as registered.
   if (!had || had.uid !== uid)
     return {
       uid,
@@ -117,14 +117,16 @@ export function observeHealth(node: Node, had: Health | undefined, view: View): 
       counted,
       swap: undefined,
     }
-  // What the controller itself wrote is no sign of life, nor is a Lease that is taken away.
+  // Neither the controller's own status write nor a deleted Lease counts as a heartbeat.
   const lives =
     renewed > had.renewTime || (heartbeat !== had.heartbeat && conditionOf(node, "Ready")?.status !== "Unknown")
   const renewTime = renewed > had.renewTime ? renewed : had.renewTime
   return lives ? { ...had, renewTime, heartbeat, counted, probedAt: nextLook(view) } : { ...had, heartbeat, counted }
 }
 
-/** A Node that nobody has reported on is given its grace from its creation on; others from the first look. */
+/**
+ * The grace period of a Node without a status starts at its creation. For others it starts at the next monitor tick.
+ */
 function firstProbe(node: Node, view: View): Micros {
   const created = parseInstant(node.metadata.creationTimestamp ?? "")
   return created === undefined || conditionOf(node, "Ready")
@@ -132,7 +134,10 @@ function firstProbe(node: Node, view: View): Micros {
     : ((view.now - (view.instant - created)) as Micros)
 }
 
-/** When a node that stays silent is declared unknown: the first look at or after the end of its grace. */
+/**
+ * When a node without further heartbeats becomes Unknown: the first monitor tick at or after the end of its grace
+ * period.
+ */
 export function silentAt(node: Node, { probedAt }: Health, view: View): Micros {
   const grace = signsOf(node).reported ? graceOf(view) : (view.config.nodeMonitor?.startupGrace ?? startupGrace)
   return nextOnGrid(view.beganAt, periodOf(view), (probedAt + grace - 1) as Micros)
@@ -143,7 +148,7 @@ const leaseOf = ({ metadata: { name } }: Node, view: View): Lease | undefined =>
 
 const watchedConditions = ["Ready", "MemoryPressure", "DiskPressure", "PIDPressure"]
 
-/** Writes what the controller makes of a silent node: nothing is known of it any more. Undefined where the Node says so already. */
+/** Sets an unresponsive node's conditions to Unknown. Returns undefined if they already are. */
 export function declareUnknown(node: Node, health: Health, view: View): Plan | undefined {
   const at = formatTime(view.instant)
   const before = node.status?.conditions ?? []
@@ -192,7 +197,7 @@ export function declareUnknown(node: Node, health: Health, view: View): Plan | u
   }
 }
 
-/** An Event about a Node, as the controller words it. */
+/** An Event about a Node, from the node controller. */
 export function nodeEvent({ metadata: { name, uid } }: ApiObject, reason: string, message: string) {
   return {
     component: "node-controller",

@@ -1,13 +1,13 @@
 import { readOf, type Plan } from "../runtime/contract.ts"
 import type { Node } from "./health.ts"
 
-/** Old names of labels that the controller keeps equal to the present ones. */
+/** The deprecated beta labels that the controller keeps equal to their stable counterparts. */
 const oldNames: Readonly<Record<string, string>> = {
   "kubernetes.io/os": "beta.kubernetes.io/os",
   "kubernetes.io/arch": "beta.kubernetes.io/arch",
 }
 
-/** Brings a Node's old labels in line with the present ones. Undefined where they are. */
+/** Updates a Node's beta labels to match the stable ones. Returns undefined if they already do. */
 export function mendLabels(node: Node): Plan | undefined {
   const { name, labels = {} } = node.metadata
   const wanted = Object.entries(oldNames).flatMap(([present, old]) =>

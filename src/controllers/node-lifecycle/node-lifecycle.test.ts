@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
 import { ClusterScript } from "../../testing/transcript.ts"
 
-/** What a transcript is not about: greetings of other parts, ranges, heartbeats, reports that say nothing new. */
+/** Hides unrelated lines: other components' startup events, Pod CIDRs, heartbeats and unchanged status reports. */
 const hide = / events (?!NodeNotReady|NodeReady|Re)| namespaces|csinodes|leases|podCIDR|ttl \d|nodes\/status node-\d+$/
 
 function cluster(topology: object = {}): ClusterScript {
@@ -10,8 +10,8 @@ function cluster(topology: object = {}): ClusterScript {
   return script
 }
 
-describe("a node that falls silent", () => {
-  it("is Unknown at the first look after 50 s without a renewal, tainted at once, and free of taints when it is back", () => {
+describe("a node that stops sending heartbeats", () => {
+  it("becomes Unknown at the first tick after 50 s, is tainted immediately, and is untainted when it recovers", () => {
     expect(
       cluster().play(`
         hang node-2
@@ -31,7 +31,7 @@ describe("a node that falls silent", () => {
     `)
   })
 
-  it("comes back under its old Node when its machine was restarted", () => {
+  it("keeps its Node object after its machine restarts", () => {
     expect(
       cluster().play(`
         crash node-3
@@ -55,7 +55,7 @@ describe("a node that falls silent", () => {
     `)
   })
 
-  it("is not alive because its Lease was taken away", () => {
+  it("is not considered alive when its Lease is deleted", () => {
     expect(
       cluster().play(`
         hang node-1
@@ -73,7 +73,7 @@ describe("a node that falls silent", () => {
 })
 
 describe("Node objects", () => {
-  it("that are deleted come back when their kubelet starts anew, and not before", () => {
+  it("that are deleted are recreated only when their kubelet restarts", () => {
     expect(
       cluster().play(`
         DELETE /api/v1/nodes/node-2
@@ -92,7 +92,7 @@ describe("Node objects", () => {
     `)
   })
 
-  it("that nobody reports on are given 60 s from their creation", () => {
+  it("without a status get a 60 s grace period from their creation", () => {
     expect(
       cluster().play(`
         POST /api/v1/nodes {"apiVersion":"v1","kind":"Node","metadata":{"name":"ghost","labels":{"kubernetes.io/os":"plan9","beta.kubernetes.io/os":"linux"}}}
@@ -109,7 +109,7 @@ describe("Node objects", () => {
     `)
   })
 
-  it("are tainted as they are cordoned, and their old labels kept", () => {
+  it("are tainted when cordoned, and have their beta labels kept in sync", () => {
     const script = cluster()
     script.play(`
       PATCH /api/v1/nodes/node-1 {"spec":{"unschedulable":true},"metadata":{"labels":{"kubernetes.io/arch":"arm64"}}}
@@ -123,7 +123,7 @@ describe("Node objects", () => {
 })
 
 describe("a new leader", () => {
-  it("gives silent nodes their grace anew, and marks again those that are Unknown already", () => {
+  it("restarts the grace period of unresponsive nodes, and re-taints those that are already Unknown", () => {
     expect(
       cluster().play(`
         hang node-2
@@ -150,8 +150,8 @@ describe("a new leader", () => {
   })
 })
 
-describe("a Node that nobody ever reported on", () => {
-  it("has used up its grace before a controller comes", () => {
+describe("a Node that never had a status", () => {
+  it("becomes Unknown at once if its grace period expired before the controller started", () => {
     const script = cluster()
     script.play(`
       stop kube-controller-manager on control-plane
@@ -177,7 +177,7 @@ describe("a Node that nobody ever reported on", () => {
 })
 
 describe("zones", () => {
-  it("that are wholly out lose a node to eviction every 10 s, as others live", () => {
+  it("in full disruption have one node tainted every 10 s while other zones are healthy", () => {
     expect(
       cluster({ nodes: 9 }).play(`
         cut node-1
@@ -201,7 +201,7 @@ describe("zones", () => {
     `)
   })
 
-  it("that are partly out and small lose none, until enough nodes are back", () => {
+  it("that are small and in partial disruption get no NoExecute taints until enough nodes recover", () => {
     expect(
       cluster({ nodes: 8, zones: 2 }).play(`
         hang node-1
@@ -229,7 +229,7 @@ describe("zones", () => {
     `)
   })
 
-  it("that are all out lose none: marks are taken back, and given when one zone is back", () => {
+  it("that are all down have their NoExecute taints removed, and restored once one zone recovers", () => {
     expect(
       cluster().play(`
         hang node-1

@@ -38,13 +38,13 @@ import {
 } from "./zones.ts"
 
 /**
- * The node lifecycle controller: nobody asks a node whether it lives; its Lease goes stale, and this controller notices. It looks
- * every 5 s, gives 50 s of grace, turns the conditions Unknown, and taints the node: against scheduling at once, against running
- * as fast as the state of its zone allows; and it takes readiness from its Pods. Keys are nodes, zones, and Pods of silent nodes.
- *
- * A node is woken when it comes, goes or changes, and when its Lease is renewed; a zone when a node of it turns or is to be marked,
- * and when the last of all zones goes out or the first comes back; a Pod when it is bound. A look that would find nothing is no event:
- * the next one at which a silent node's grace is over is computed.
+ * The node lifecycle controller. It never contacts nodes, but notices when their Leases go stale. It checks every 5 s,
+ * and after a 50 s grace period sets a node's conditions to Unknown, marks its Pods as not ready, and taints it:
+ * NoSchedule immediately, and NoExecute at the rate that its zone's state allows. Keys are nodes, zones, and the Pods
+ * of unresponsive nodes.
+ * A node is woken by changes to it and by its Lease renewals. A zone is woken when one of its nodes changes readiness
+ * or needs a taint, and when all zones go down or the first recovers. A Pod is woken when it is bound. Ticks that would
+ * find nothing are skipped: the tick at which a grace period expires is computed instead.
  */
 export const nodeLifecycle: Controller = {
   name: "node-lifecycle",
@@ -66,7 +66,7 @@ function nodeConcernedBy({ source, key, object, before }: Seen): readonly string
   return [source === "nodeLeases" ? ((object ?? before)?.metadata.name ?? "") : key]
 }
 
-/** All nodes are counted before any is judged: half a count would look like a disaster. */
+/** Counts all nodes before reconciling any, because a partial count could look like a zone outage. */
 function begin(view: View): Readonly<Record<string, unknown>> {
   const nodes = view
     .list<Node>("nodes")
@@ -99,7 +99,7 @@ function reconcileNode(key: string, view: View): Plan {
   }
   if (view.now >= silent) {
     const plan = declareUnknown(node, health, view)
-    // Whoever is declared unknown by a look is marked by the same look.
+    // The tick that marks a node as Unknown also queues it for a NoExecute taint.
     if (plan) return { ...plan, wake, remember: { ...remember, [key]: { ...health, marked: true } } }
   }
   const swap = scheduleSwap(node, health.swap)
@@ -116,8 +116,9 @@ const inGrace = (node: Node, until: Micros, view: View): Plan => ({
   read: [readOf(node)],
 })
 
-// Nearly every look follows a renewed Lease and finds a Node in order that has not changed since the last one: only its grace moves.
-/** Whether a Node is ready and asks nothing of this controller as long as it is not silent. */
+// Memoized: almost every reconcile follows a Lease renewal of an unchanged, healthy Node, and only extends its grace
+// period.
+/** Whether a Node is ready and needs no changes while its heartbeats continue. */
 const isInOrder = derived(
   (node: Node) => isReady(node) && !hasExecuteTaints(node) && !scheduleSwap(node, undefined) && !mendLabels(node),
 )
@@ -139,24 +140,30 @@ function lacksTaint(node: Node): boolean {
   return wanted !== undefined && !hasExecuteTaint(node, wanted)
 }
 
-/** What only the look on the controller's grid does: greets a new node, takes the marks from one that is ready again, and marks others. */
+/**
+ * The work that waits for a monitor tick: registering a new node, untainting a recovered one, and queueing others for a
+ * taint.
+ */
 function atNextLook(key: string, node: Node, health: Health, view: View): Plan {
   const silent = silentAt(node, health, view)
   const ready = isReady(node)
   const readyAgain = ready && hasExecuteTaints(node)
   const turned = !ready && wrongExecuteTaints(node).length > 0 && !isAllOut(zoneCounts(view))
   const unmarked = lacksTaint(node) && !health.marked
-  // The second half of a swap.
+  // The new NoExecute taint is already in place, so remove the old one.
   if (turned && !lacksTaint(node)) return executeTaint(node, view) ?? settled
   if (health.known && !readyAgain && !turned && !unmarked)
     return silent > view.now ? inGrace(node, silent, view) : settled
   if (!isOnGrid(view))
     return { type: "wait", until: nextLook(view), why: "node-lifecycle/next-look", read: [readOf(node)] }
-  // Marks that say the wrong thing are swapped at once; only new ones wait for their zone.
+  // A wrong NoExecute taint is replaced immediately. Only new ones wait for the zone's rate limit.
   return (turned ? executeTaint(node, view) : removeExecuteTaints(node, view)) ?? settled
 }
 
-/** A controller that meets a node for the first time takes its marks away, and gives them anew where they are deserved. */
+/**
+ * Registers a node that the controller sees for the first time. Its NoExecute taints are removed, and queued again if
+ * they still apply.
+ */
 function greet(key: string, node: Node, health: Health, view: View): Plan {
   const events = [nodeEvent(node, "RegisteredNode", `Node ${key} event: Registered Node ${key} in Controller`)]
   const plan = removeExecuteTaints(node, view) ?? {

@@ -25,7 +25,7 @@ interface ZoneRow {
   readonly expectedFollowingStates: Readonly<Record<string, string>>
 }
 
-/** Upstream's name of a zone, in ours. */
+/** Converts upstream's zone keys to this controller's. */
 const ours = (states: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Object.entries(states).map(([zone, state]) => [zone === "" ? ":" : zone.replace(":\u0000:", ":"), state]),
@@ -40,7 +40,10 @@ function statesOf(nodes: readonly ApiObject[]): Readonly<Record<string, string>>
   return Object.fromEntries(Object.entries(counts).map(([zone, count]) => [zone, zoneState(count)]))
 }
 
-/** Which of upstream's tests are answered where, and those that nothing here answers: ranges of other sizes than /24 are not given, and each step of the TTL has its own count of Nodes. */
+/**
+ * The files that cover each upstream test. The rest do not apply: only /24 CIDRs are assigned, and each TTL step has
+ * its own Node count.
+ */
 const answered = {
   here: [
     "TestTaintsNodeByCondition",
@@ -62,7 +65,7 @@ const answered = {
 const unanswered = ["TestCIDRSetv6", "TestOccupy", "TestPatchNode"]
 
 describeTable("nodes-taints-eviction", (cases) => {
-  test("leaves open what is listed, and nothing else", () => {
+  test("every upstream test is either covered or listed as skipped", () => {
     expect(new Set(cases.map(({ test: name }) => name))).toEqual(
       new Set([...Object.values(answered).flat(), ...unanswered]),
     )

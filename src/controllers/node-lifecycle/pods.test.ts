@@ -3,7 +3,7 @@ import { bodyOf, Desk } from "../../testing/controllers.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 import { nodeLifecycle } from "./node-lifecycle.ts"
 
-/** Told are only the Pods' readiness, what is said of it, and evictions. */
+/** Shows only Pod readiness, its Events, and evictions. */
 const hide =
   / namespaces|csinodes|leases|nodes|services|serviceaccounts|configmaps|events (?!NodeNotReady: Node is|TaintManager)|\/binding/
 
@@ -31,8 +31,8 @@ const pod = (name: string, ready: string): object => ({
   status: { conditions: ready === "" ? [] : [{ type: "Ready", status: ready, reason: "Kept" }] },
 })
 
-describe("the Pods of a node that turned Unknown", () => {
-  it("are not ready, and are again when the kubelet has a say again", () => {
+describe("the Pods of a node that becomes Unknown", () => {
+  it("are marked as not ready, and become ready again when the kubelet resumes", () => {
     expect(podOn("node-2").play("hang node-2\nrun 60s\nresume node-2\nrun 30s")).toMatchInlineSnapshot(`
       "  83.4  node-controller    update pods/status web: Ready False
         83.4  node-controller    create events NodeNotReady: Node is not ready
@@ -41,7 +41,7 @@ describe("the Pods of a node that turned Unknown", () => {
     `)
   })
 
-  it("that the network had cut off are ready again as well, and no longer to be evicted", () => {
+  it("become ready again after a network partition heals, and their eviction is cancelled", () => {
     expect(podOn("node-2").play("cut node-2\nrun 60s\nheal node-2\nrun 30s")).toMatchInlineSnapshot(`
       "  83.4  node-controller    update pods/status web: Ready False
         83.4  node-controller    create events NodeNotReady: Node is not ready
@@ -50,7 +50,7 @@ describe("the Pods of a node that turned Unknown", () => {
     `)
   })
 
-  it("are marked one after the other, but for those that are not ready or never were said to be", () => {
+  it("are updated one at a time, except those that are not ready or have no Ready condition", () => {
     const desk = new Desk(nodeLifecycle)
     for (const each of [pod("a", "True"), pod("b", "False"), pod("c", ""), pod("d", "True")]) desk.put("pods", each)
     desk.put("nodes", node("Unknown"))
@@ -65,7 +65,7 @@ describe("the Pods of a node that turned Unknown", () => {
     expect(desk.look(key)).toMatchObject({ type: "settled" })
   })
 
-  it("are left to a kubelet that says itself that its node is not ready", () => {
+  it("are left to the kubelet if it reported NotReady itself", () => {
     const desk = new Desk(nodeLifecycle)
     expect(desk.wakes({ key: "node-2", object: node("False") as never, before: node("True") as never })).toEqual([
       "node-2",
@@ -75,7 +75,7 @@ describe("the Pods of a node that turned Unknown", () => {
     ])
   })
 
-  it("are marked by a controller that comes later", () => {
+  it("are also marked by a controller that starts later", () => {
     const desk = new Desk(nodeLifecycle)
     desk.put("nodes", node("Unknown"))
     desk.put("pods", pod("a", "True"))

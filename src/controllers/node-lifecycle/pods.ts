@@ -17,18 +17,20 @@ import {
 import { conditionOf, type Node } from "./health.ts"
 
 /*
- * What becomes of the Pods of a node that fell silent: nobody is there to say that they are not ready, so the node lifecycle
- * controller does, and Services stop sending to them long before they are evicted. A node that says itself that it is not ready still
- * speaks for its Pods.
+ * Marks the Pods of an unresponsive node as not ready, since its kubelet cannot. Services then stop sending them
+ * traffic long before they are evicted. A kubelet that reports NotReady itself still reports its Pods' readiness.
  */
 
 const ofNode = "@pods-of/"
 const ofPod = "@pod/"
 
-/** Whether a key is about Pods of silent nodes: of all Pods of a node, or one. */
+/** Whether a key refers to one Pod or to all Pods of an unresponsive node. */
 export const isPodsKey = (key: string): boolean => key.startsWith(ofNode) || key.startsWith(ofPod)
 
-/** A node that turns Unknown concerns all its Pods; a Pod that is met on a node that is not ready, or bound to one, itself. */
+/**
+ * A node that becomes Unknown queues all its Pods. A Pod that is first seen on, or bound to, a node that is not ready
+ * queues itself.
+ */
 export function podsConcernedBy({ source, key, object, before }: Seen, view: View): readonly string[] {
   if (source === "nodes")
     return object && before && readiness(before as Node) === "True" && readiness(object as Node) === "Unknown"
@@ -43,12 +45,12 @@ export function podsConcernedBy({ source, key, object, before }: Seen, view: Vie
 const readiness = (node: Node): string | undefined => conditionOf(node, "Ready")?.status
 const isNotReady = (node: Node): boolean => (readiness(node) ?? "True") !== "True"
 
-/** Which Pods of a node are still to be marked: those that it had when it fell silent. */
+/** The Pods still to be marked, out of those that the node had when it became Unknown. */
 type Left = readonly string[]
 
 /**
- * Takes readiness from the Pods of a silent node, one after the other as upstream does. (A write that fails is tried again after the
- * queue's back-off; upstream tries again at its next look at the node, up to 5 s later.)
+ * Marks the Pods of an unresponsive node as not ready, one at a time as upstream does. A failed write is retried after
+ * the queue's back-off; upstream retries at its next monitor tick, up to 5 s later.
  */
 export function reconcilePods(key: string, view: View): Plan {
   if (key.startsWith(ofPod)) {
@@ -64,7 +66,7 @@ export function reconcilePods(key: string, view: View): Plan {
   return { ...takeReadiness(next, node, view), remember: { [key]: pods.map(keyOf) }, wake: [key] }
 }
 
-/** Pods whose kubelet never said anything of their readiness are left as they are. */
+/** Pods without a Ready condition are left unchanged. */
 const saysReady = ({ status }: Pod): boolean => (conditionIn(status.conditions, "Ready")?.status ?? "False") !== "False"
 
 function takeReadiness(pod: Pod, node: Node, view: View): Plan {

@@ -7,7 +7,7 @@ import { conditionOf, type Node, type Swap, type Taint } from "./health.ts"
 const notReady = "node.kubernetes.io/not-ready"
 const unreachable = "node.kubernetes.io/unreachable"
 
-/** Which status of which condition earns which taint against scheduling. */
+/** The NoSchedule taint for each condition status. */
 const byCondition: readonly { readonly type: string; readonly status: string; readonly key: string }[] = [
   { type: "Ready", status: "False", key: notReady },
   { type: "Ready", status: "Unknown", key: unreachable },
@@ -21,12 +21,12 @@ const controlled = [...byCondition.map(({ key }) => key), unschedulable]
 
 const taintsOf = (node: Node): readonly Taint[] => node.spec?.taints ?? []
 
-/** Whoever meets a conflict over taints tries again after so long, and up to as long again. */
+/** The delay before retrying a taint update after a conflict, plus up to 100% jitter. */
 const conflictRest = millis(100)
 
 /**
- * Which NoSchedule taints are missing and which are too much by the node's conditions; undefined where all is as it should be. What
- * was begun is brought to its end first, though the conditions have turned meanwhile: the next look swaps back.
+ * The NoSchedule taints to add and remove according to the node's conditions; undefined if there are none. An update in
+ * progress is finished first, even if the conditions have changed; the next reconcile then reverts it.
  */
 export function scheduleSwap(node: Node, begun: Swap | undefined): Swap | undefined {
   const own = scheduleTaintsOf(node)
@@ -46,7 +46,7 @@ const scheduleTaintsOf = (node: Node): readonly string[] =>
     .filter(({ key, effect }) => effect === "NoSchedule" && controlled.includes(key))
     .map(({ key }) => key)
 
-/** The next step of a swap: first what is missing, then (seen anew) what is too much. */
+/** The next write of a taint update: first the additions, then, on a later reconcile, the removals. */
 export function scheduleTaints(node: Node, { add, remove }: Swap, view: View): Plan | undefined {
   const own = scheduleTaintsOf(node)
   return swapTaints(
@@ -58,7 +58,7 @@ export function scheduleTaints(node: Node, { add, remove }: Swap, view: View): P
   )
 }
 
-/** The NoExecute taint that a node of that readiness deserves; undefined for a ready one. */
+/** The NoExecute taint for a node's Ready status; undefined for a ready node. */
 export function executeTaintFor(node: Node): string | undefined {
   const ready = conditionOf(node, "Ready")?.status
   return ready === "False" ? notReady : ready === "Unknown" ? unreachable : undefined
@@ -67,7 +67,7 @@ export function executeTaintFor(node: Node): string | undefined {
 export const hasExecuteTaint = (node: Node, key: string): boolean =>
   taintsOf(node).some((taint) => taint.key === key && taint.effect === "NoExecute")
 
-/** Adds the NoExecute taint that the node deserves, and takes the other one away. */
+/** Adds the NoExecute taint for the node's Ready status, and removes the other one. */
 export function executeTaint(node: Node, view: View): Plan | undefined {
   const wanted = executeTaintFor(node)
   return swapTaints(
@@ -79,17 +79,17 @@ export function executeTaint(node: Node, view: View): Plan | undefined {
   )
 }
 
-/** The marks for eviction that say what the node is not. */
+/** The NoExecute taints that do not match the node's Ready status. */
 export const wrongExecuteTaints = (node: Node): readonly string[] =>
   executeTaintsOf(node).filter((key) => key !== executeTaintFor(node))
 
 const executeTaintsOf = (node: Node): readonly string[] =>
   [notReady, unreachable].filter((key) => hasExecuteTaint(node, key))
 
-/** Whether the node is marked for eviction. */
+/** Whether the node has the not-ready or unreachable NoExecute taint. */
 export const hasExecuteTaints = (node: Node): boolean => executeTaintsOf(node).length > 0
 
-/** Takes the marks for eviction from a node. */
+/** Removes the not-ready and unreachable NoExecute taints. */
 export const removeExecuteTaints = (node: Node, view: View): Plan | undefined =>
   swapTaints(node, view, [], executeTaintsOf(node), "NoExecute")
 
@@ -113,7 +113,7 @@ function swapTaints(
   )
 }
 
-/** The whole list goes over the wire with the revision that it was made from: a conflict makes the controller look again. */
+/** Replaces the whole taint list, with the resourceVersion as a precondition. A conflict causes another reconcile. */
 function patchTaints(
   node: Node,
   taints: readonly Taint[],

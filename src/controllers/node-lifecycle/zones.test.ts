@@ -14,7 +14,7 @@ const node = (name: string, zone: string, ready: boolean): object => ({
   },
 })
 
-/** A controller that has begun with these nodes and has looked at each. */
+/** A controller that has started with these nodes. */
 function deskOf(nodes: readonly (readonly [name: string, zone: string, ready: boolean])[]): Desk {
   const desk = new Desk(nodeLifecycle)
   for (const [name, zone, ready] of nodes) desk.put("nodes", node(name, zone, ready))
@@ -25,7 +25,7 @@ function deskOf(nodes: readonly (readonly [name: string, zone: string, ready: bo
 const keyOf = (zone: string): string => zoneKey(`:${zone}`)
 
 describe("the evictor", () => {
-  it("counts all zones before it judges the first", () => {
+  it("counts all zones before evaluating the first", () => {
     const desk = deskOf([
       ["a", "one", false],
       ["b", "two", true],
@@ -34,7 +34,7 @@ describe("the evictor", () => {
     expect(JSON.stringify(bodyOf(desk.look(keyOf("one"))))).toContain("NoExecute")
   })
 
-  it("takes 100 s a node in a large zone that is partly out, and looks at multiples of 100 ms", () => {
+  it("taints one node every 100 s in a large, partially disrupted zone, on 100 ms ticks", () => {
     const desk = deskOf(
       Array.from({ length: 60 }, (_, i) => [`n${String(i).padStart(2, "0")}`, "one", i >= 40] as const),
     )
@@ -47,7 +47,7 @@ describe("the evictor", () => {
     expect(bodyOf(desk.look(keyOf("one")))).toBeDefined()
   })
 
-  it("forgets a zone with its last node", () => {
+  it("forgets a zone when its last node is deleted", () => {
     const desk = deskOf([
       ["a", "one", false],
       ["b", "two", true],
@@ -63,8 +63,8 @@ describe("the evictor", () => {
   })
 })
 
-describe("the count of zones", () => {
-  it("wakes the zone that changed, and all where the last went out or the first came back", () => {
+describe("the zone counts", () => {
+  it("wake the zone that changed, and all zones when the last one goes down or the first recovers", () => {
     const as = (zone: string, how: "ready" | "silent") => ({ zone, as: how })
     const up = recount(recount({}, undefined, as("a", "ready")), undefined, as("b", "ready"))
     const half = recount(up, as("a", "ready"), as("a", "silent"))

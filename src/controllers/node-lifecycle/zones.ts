@@ -4,8 +4,8 @@ import { conditionOf, zoneOf, type Counted, type Health, type Node } from "./hea
 import { executeTaint, executeTaintFor, hasExecuteTaint, hasExecuteTaints, removeExecuteTaints } from "./taints.ts"
 
 /**
- * A zone is healthy, partly or wholly out. Where nodes fail in numbers the fault is rather in the network between them and the
- * controller than in all of them: then fewer Pods, or none, are driven away.
+ * A zone is healthy, partially disrupted or fully disrupted. When many nodes fail at once, the cause is more likely the
+ * network to the control plane than the nodes, so evictions slow down or stop.
  */
 type ZoneState = "Normal" | "PartialDisruption" | "FullDisruption"
 
@@ -17,7 +17,7 @@ export interface ZoneCount {
 
 export type ZoneCounts = Readonly<Record<string, ZoneCount>>
 
-/** What the controller remembers of a zone: when it may next mark a node for eviction. */
+/** When the next node of a zone may get a NoExecute taint. */
 interface ZoneMemory {
   readonly nextAt: Micros
 }
@@ -27,18 +27,18 @@ const unhealthyPercent = 55
 const largeZone = 50
 const evictionSpacing = 10_000_000
 const secondarySpacing = 100_000_000
-/** How often the evictor looks. */
+/** The evictor's period. */
 const evictorPeriod = millis(100)
 
 const prefix = "@zone/"
-/** Where the counts of all zones are remembered. */
+/** The memory key for the counts of all zones. */
 export const zonesKey = "@zones"
 
 export const zoneKey = (zone: string): string => prefix + zone
 export const isZoneKey = (key: string): boolean => key.startsWith(prefix)
 export const zoneCounts = (view: View): ZoneCounts => view.memory<ZoneCounts>(zonesKey) ?? {}
 
-/** The counts after a node that counted as `before` counts as `now`. Zones without nodes are forgotten. */
+/** Moves a node from `before` to `now` in the counts. Empty zones are dropped. */
 export function recount(zones: ZoneCounts, before: Counted | undefined, now: Counted | undefined): ZoneCounts {
   if (before?.zone === now?.zone && before?.as === now?.as) return zones
   const next = { ...zones }
@@ -55,14 +55,20 @@ export function recount(zones: ZoneCounts, before: Counted | undefined, now: Cou
   return next
 }
 
-/** The zones that are to be looked at after a change of the counts: those that changed, and all where the last zone went or the first came back. */
+/**
+ * The zones to reconcile after the counts change: those that changed, or all of them if the last zone went down or the
+ * first recovered.
+ */
 export function concernedZones(before: ZoneCounts, now: ZoneCounts): readonly string[] {
   if (before === now) return []
   const all = [...new Set([...Object.keys(before), ...Object.keys(now)])].toSorted()
   return (isAllOut(before) === isAllOut(now) ? all.filter((zone) => before[zone] !== now[zone]) : all).map(zoneKey)
 }
 
-/** Marks the nodes of a zone for eviction, one at a time as fast as the zone's state allows; unmarks them where no zone is left. */
+/**
+ * Adds NoExecute taints to a zone's nodes one at a time, at the rate that its state allows. Removes them if all zones
+ * are down.
+ */
 export function reconcileZone(key: string, view: View): Plan {
   const zone = key.slice(prefix.length)
   const turn = turnAt(view.now, view)
@@ -72,7 +78,7 @@ export function reconcileZone(key: string, view: View): Plan {
   const nodes = view.list<Node>("nodes").filter((node) => zoneOf(node) === zone)
   if (nodes.length === 0) return { ...settled, remember: { [key]: null } }
   if (isAllOut(zones)) {
-    // The fault is more likely here than there.
+    // The fault is more likely in the control plane's network than in every node.
     const marked = nodes.find(hasExecuteTaints)
     return (marked && removeExecuteTaints(marked, view)) ?? settled
   }
@@ -92,7 +98,7 @@ export function reconcileZone(key: string, view: View): Plan {
   return plan ? { ...plan, remember: { [key]: { nextAt: view.now + spacing } } } : settled
 }
 
-/** The evictor's first turn at or after that time. */
+/** The evictor's first tick at or after this time. */
 const turnAt = (at: Micros, view: View): Micros => nextOnGrid(view.beganAt, evictorPeriod, (at - 1) as Micros)
 
 function isWaiting(node: Node, view: View): boolean {
@@ -102,16 +108,16 @@ function isWaiting(node: Node, view: View): boolean {
   )
 }
 
-/** When the node's readiness turned, and its name: nodes are taken in that order. */
+/** The sort key for tainting: when the node's readiness changed, then its name. */
 const since = (node: Node): string => `${conditionOf(node, "Ready")?.lastTransitionTime ?? ""}/${node.metadata.name}`
 
-/** Microseconds between two marked nodes of the zone; undefined where none is marked. */
+/** The microseconds between two taints in the zone; undefined if evictions are stopped. */
 function spacingOf(count: ZoneCount = { ready: 0, silent: 0 }): number | undefined {
   if (zoneState(count) !== "PartialDisruption") return evictionSpacing
   return count.ready + count.silent > largeZone ? secondarySpacing : undefined
 }
 
-/** Whether every zone is wholly out: then nobody is evicted, and taints that said so are taken back. */
+/** Whether every zone is fully disrupted. No Pods are evicted then, and NoExecute taints are removed. */
 export function isAllOut(zones: ZoneCounts): boolean {
   const counts = Object.values(zones)
   return counts.length > 0 && counts.every((count) => zoneState(count) === "FullDisruption")

@@ -29,7 +29,7 @@ function worldWith(pod: object, more: object = {}): Workloads {
 }
 
 describe("the pod garbage collector", () => {
-  it("gives a node that is gone forty seconds, then ends its Pods", () => {
+  it("deletes the Pods of a missing node after forty seconds", () => {
     const world = worldWith(podOn("node-9"))
     world.play(`DELETE ${nodes}/node-9\nrun 40s`)
     expect(world.object("pods/default/web")).toBeDefined()
@@ -40,7 +40,7 @@ describe("the pod garbage collector", () => {
     `)
   })
 
-  it("lets them be where the node comes back in time", () => {
+  it("keeps the Pods if the node comes back in time", () => {
     const world = worldWith(podOn("node-9"))
     world.play(`DELETE ${nodes}/node-9\nrun 30s`)
     world.create(nodes, node("node-9"))
@@ -48,7 +48,7 @@ describe("the pod garbage collector", () => {
     expect(world.object("pods/default/web")).toBeDefined()
   })
 
-  it("ends what goes on a node that is out of service", () => {
+  it("force-deletes a terminating Pod on an out-of-service node", () => {
     const world = worldWith(podOn("node-9"), {
       spec: { taints: [{ key: "node.kubernetes.io/out-of-service", effect: "NoExecute" }] },
     })
@@ -56,7 +56,7 @@ describe("the pod garbage collector", () => {
     expect(world.object("pods/default/web")).toBeUndefined()
   })
 
-  it("ends what goes and was never bound", () => {
+  it("force-deletes a terminating Pod that was never bound", () => {
     const desk = new Desk(podGarbageCollector)
     const pod = {
       apiVersion: "v1",
@@ -76,7 +76,7 @@ describe("the pod garbage collector", () => {
     })
   })
 
-  it("is not woken by what changes of a Pod that runs", () => {
+  it("is not woken by updates to a running Pod", () => {
     const desk = new Desk(podGarbageCollector)
     desk.put("nodes", node("node-1"))
     const pod = (phase: string): Pod => ({ ...podOn("node-1"), status: { phase } }) as Pod
@@ -103,7 +103,8 @@ describeTable("garbage-collection", (cases) => {
     },
   )
 
-  // What changes only between cache and server (the rows with nodes of a client) is one and the same here.
+  // Skips the rows with client nodes: they test differences between the cache and the API server, which do not exist
+  // here.
   const rows = casesOf(cases, "TestGCOrphaned").filter(
     ({ value }) => !["addedClientNodes", "initialClientNodes"].some((field) => given(value as Row, field)),
   )
@@ -151,7 +152,7 @@ describeTable("garbage-collection", (cases) => {
           status: { conditions: [{ type: "Ready", status: readyCondition }] },
         })
       const pods = given<readonly { name: string; nodeName: string; phase: string }[]>(value, "pods")
-      // The table leaves out that those whose name begins with b are going.
+      // The table omits that Pods whose names start with b are terminating.
       for (const { name, nodeName, phase } of pods)
         desk.put("pods", {
           metadata: {

@@ -15,7 +15,7 @@ import {
   type Write,
 } from "../runtime/contract.ts"
 
-/** How often it looks, and how long a node has to be missing. */
+/** The collection period, and how long a node must be missing before its Pods are deleted. */
 const period = seconds(20)
 const quarantine = seconds(40)
 /** kube-controller-manager's --terminated-pod-gc-threshold. */
@@ -23,16 +23,16 @@ const terminatedMax = 12_500
 
 const outOfService = "node.kubernetes.io/out-of-service"
 
-/** From when on the Pods of a missing node go. */
+/** When the quarantine of a missing node ends. */
 interface Missing {
   readonly until: Micros
 }
 
 /**
- * The pod garbage collector: deletes Pods that nobody else would end. Those whose node is gone, those that go but were never bound,
- * those that go on a node that somebody declared out of service, and the oldest of those that have ended once there are very many. It
- * looks every 20 s; a key is a Pod, "node/" and a name, or {@link allTerminated}. Woken by Pods that begin to go or end, or that are
- * on a node that is missing; by nodes that come, go, change readiness or that taint. Nothing else of a Pod or node wakes it.
+ * The Pod garbage collector: every 20 s, deletes Pods that no kubelet will clean up. These are Pods whose node is gone,
+ * terminating Pods that are unbound or on an out-of-service node, and the oldest terminated Pods over a threshold. A
+ * key is a Pod, "node/NAME" or {@link allTerminated}. Woken only by Pods that start terminating, terminate or are bound
+ * to a missing node, and by nodes that are added or deleted or change readiness or that taint.
  */
 export const podGarbageCollector: Controller = {
   name: "pod-garbage-collector",
@@ -77,13 +77,13 @@ const isReady = ({ status }: Node): boolean => conditionIn(status?.conditions, "
 const isOutOfService = (node: Node): boolean =>
   !isReady(node) && node.spec?.taints?.some((taint) => taint.key === outOfService) === true
 
-/** The next look on the controller's own grid; now where this is one. */
+/** The next tick of the collection period, or now if this is one. */
 function nextLook({ now, beganAt }: View): Micros {
   const since = now - beganAt
   return (beganAt + Math.ceil(since / period) * period) as Micros
 }
 
-/** A node that is missing at a look has 40 s to come back; then its Pods go. */
+/** A node found missing has 40 s to come back before its Pods are deleted. */
 function judgeNode(key: string, view: View): Plan {
   const name = key.slice(nodePrefix.length)
   const pods = view.by<Pod>("pods", "node", name)
@@ -125,7 +125,7 @@ function judgePod(key: string, view: View): Plan {
     : end(pod, say, view)
 }
 
-/** Pods that have ended and are too many go at a look. */
+/** On each tick, queues the terminated Pods over the threshold for deletion. */
 function thinOut(view: View): Plan {
   const pods = surplus(view)
   if (pods.length === 0) return { ...settled, remember: { [allTerminated]: null } }
@@ -137,7 +137,7 @@ function thinOut(view: View): Plan {
 
 const surplus = (view: View): readonly Pod[] => excess(view.list<Pod>("pods"), terminatedMax)
 
-/** Of the Pods that have ended, those beyond so many: evicted ones first, then the oldest. */
+/** The terminated Pods beyond `max`: evicted ones first, then the oldest. */
 export function excess(pods: readonly Pod[], max: number): readonly Pod[] {
   const ended = pods.filter(({ status }) => !["Pending", "Running", "Unknown"].includes(status.phase ?? ""))
   const order = ({ metadata, status }: Pod): string =>
@@ -145,7 +145,7 @@ export function excess(pods: readonly Pod[], max: number): readonly Pod[] {
   return ended.toSorted((a, b) => (order(a) < order(b) ? -1 : 1)).slice(0, Math.max(0, ended.length - max))
 }
 
-/** Marks a Pod as failed, as there is no kubelet to do so, and deletes it without grace. */
+/** Marks a Pod as Failed, since no kubelet will, and deletes it with no grace period. */
 function end(pod: Pod, say: string, view: View, message?: string): Plan {
   const { namespace, name, uid = "", generation } = pod.metadata
   const path = objectPath(sources.pods, namespace, name)

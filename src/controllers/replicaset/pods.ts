@@ -6,16 +6,16 @@ type Condition = NonNullable<NonNullable<Pod["status"]>["conditions"]>[number]
 const phaseOf = ({ status }: Pod): string => status?.phase ?? ""
 const isEnded = (pod: Pod): boolean => phaseOf(pod) === "Succeeded" || phaseOf(pod) === "Failed"
 
-/** A Pod that counts: neither ended nor on its way out. */
+/** Whether a Pod is neither terminated nor being deleted. */
 export const isActive = (pod: Pod): boolean => !isEnded(pod) && pod.metadata?.deletionTimestamp === undefined
-/** A Pod on its way out that has not ended yet. */
+/** Whether a Pod is being deleted and has not terminated yet. */
 export const isTerminating = (pod: Pod): boolean => !isEnded(pod) && pod.metadata?.deletionTimestamp !== undefined
 
 const readyCondition = (pod: Pod): Condition | undefined => pod.status?.conditions?.find(({ type }) => type === "Ready")
 
 const instantOf = (text: string | undefined): Instant | undefined => (text ? parseInstant(text) : undefined)
 
-/** When the Pod is, or was, ready for so long that it counts as available; undefined for one that is not ready. */
+/** When the Pod has been ready for minReadySeconds; undefined if it is not ready. */
 export function availableAt(pod: Pod, minReadySeconds: number): Instant | undefined {
   const condition = readyCondition(pod)
   if (condition?.status !== "True") return undefined
@@ -29,7 +29,7 @@ export function isAvailable(pod: Pod, minReadySeconds: number, now: Instant): bo
   return at !== undefined && at <= now
 }
 
-/** When the next of the Pods becomes available; undefined where none will by waiting alone. */
+/** When the next Pod becomes available; undefined if none is waiting out minReadySeconds. */
 export function nextAvailability(pods: readonly Pod[], minReadySeconds: number, now: Instant): Instant | undefined {
   if (minReadySeconds === 0) return undefined
   const times = pods
@@ -38,16 +38,16 @@ export function nextAvailability(pods: readonly Pod[], minReadySeconds: number, 
   return times.length > 0 ? (Math.min(...times) as Instant) : undefined
 }
 
-/** A Pod and how many Pods of the same kind share its node. */
+/** A Pod and the number of related Pods on its node. */
 export interface Ranked {
   readonly pod: Pod
   readonly rank: number
 }
 
 /**
- * The order in which Pods are given up, first to go first: unbound before bound, Pending before Running, not ready before ready,
- * cheaper before dearer (pod-deletion-cost), crowded before lonely, ready for a shorter time (by powers of two) before longer,
- * restarted more often before less, younger before older. Upstream: controller_utils' ActivePodsWithRanks.
+ * The scale-down order, first to be deleted first: unbound before bound, Pending before Running, not ready before
+ * ready, lower pod-deletion-cost, more related Pods on the node, ready for a shorter time (by powers of two), more
+ * restarts, and younger. Upstream: controller_utils' ActivePodsWithRanks.
  */
 export function byWorth(now: Instant): (a: Ranked, b: Ranked) => number {
   return (a, b) => {
@@ -64,7 +64,7 @@ export function byWorth(now: Instant): (a: Ranked, b: Ranked) => number {
 
 const phases: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 }
 
-/** Bound, phase and readiness as one number, in that order of weight. */
+/** Combines whether the Pod is bound, its phase and its readiness into one number, in that order of significance. */
 const value = (pod: Pod): number =>
   (pod.spec?.nodeName ? 100 : 0) + (phases[phaseOf(pod)] ?? 0) * 10 + (isReady(pod) ? 1 : 0)
 
@@ -77,7 +77,10 @@ function deletionCost({ metadata }: Pod): number {
   return valid ? Number(text) : 0
 }
 
-/** Unknown times and younger Pods go first; those of like age, within a power of two, by uid: so not all of the newest go together. */
+/**
+ * Sorts unknown times first, then younger Pods. Ages within the same power of two sort by uid, so that the newest Pods
+ * are not all deleted together.
+ */
 function byAge(a: Pod, b: Pod, timeOf: (pod: Pod) => Instant | undefined, now: Instant): number {
   const [x, y] = [timeOf(a), timeOf(b)]
   if (x === y) return 0
@@ -101,7 +104,7 @@ function byRestarts(a: Pod, b: Pod): number {
   return restarts(b, false) - restarts(a, false) || restarts(b, true) - restarts(a, true)
 }
 
-/** The most restarts of a container of the Pod, or of a sidecar. */
+/** The highest restart count among the Pod's regular containers, or among its sidecars. */
 function restarts({ spec, status }: Pod, ofSidecars: boolean): number {
   const sidecars = (spec?.initContainers ?? []).filter(isSidecar).map(({ name }) => name)
   const counted: readonly ContainerStatus[] = ofSidecars

@@ -9,14 +9,14 @@ import { availableAt, byWorth, isActive, nextAvailability, type Ranked } from ".
 import { podsToDelete } from "./replicaset.ts"
 import { statusOf } from "./status.ts"
 
-/** Rows that switch off what is part of 1.36. */
+/** Rows that disable features that are always on in 1.36. */
 const isOld = ({ value }: Case): boolean =>
   Boolean(value?.["disableLogarithmicScaleDown"] ?? false) || Boolean(value?.["disablePodDeletioncost"] ?? false)
 
 const nowOf = ({ recordedAt, value }: Case): Instant =>
   parseInstant((value?.["now"] ?? recordedAt ?? "2026-11-20T19:41:56Z") as string) ?? (0 as Instant)
 const named = (pods: readonly Pod[]): string[] => pods.map(({ metadata }) => metadata.name)
-/** Pods are told without what they are called by, where order is of no matter. */
+/** Describes Pods without their names or order, for comparison. */
 const alike = (pods: readonly Pod[]): string[] =>
   pods.map(({ spec, status }) => JSON.stringify([spec?.nodeName, status])).toSorted()
 
@@ -74,12 +74,12 @@ function agrees(item: Case): boolean | undefined {
   }
 }
 
-/** A column, of the type that its reader knows. */
+/** Reads a column as the type that the caller expects. */
 const given = <T>(value: Row, field: string): T => value[field] as unknown as T
 
 const same = (a: unknown, b: unknown): boolean => equalJson(a as Json, b as Json)
 
-/** The tables' objects have no generation, and those before 1.35 no count of what goes. */
+/** The tables' objects have no generation, and rows from before 1.35 have no terminatingReplicas. */
 function statusIn(value: Row, item: Case): Record<string, unknown> {
   const failure = given<{ $error: string } | undefined>(value, "manageReplicasErr")
   const { terminatingReplicas, conditions, ...rest } = statusOf(
@@ -116,7 +116,7 @@ function waits(pods: readonly Pod[], value: Row, now: Instant): boolean {
   return (at === undefined ? undefined : `${(at - now) / 1e6}s`) === given(value, "expected")
 }
 
-/** Calls: arguments and results of the functions while upstream's tests ran. */
+/** Checks a call recorded from upstream's tests against its recorded results. */
 function answers({ value }: Case): boolean | undefined {
   const {
     function: name,
@@ -142,18 +142,21 @@ function answers({ value }: Case): boolean | undefined {
     failure && { message: failure.$error },
   )
   const [result] = results as readonly Record<string, Json>[]
-  // Some rows were recorded with the count of what goes switched off.
+  // Some rows were recorded with terminatingReplicas disabled.
   const { terminatingReplicas: _, ...rest } = status
   return same(result?.["terminatingReplicas"] === undefined ? rest : status, result)
 }
 
-/** Upstream's tests that nothing here answers: which Pods crowd a node together is seen in which go first, and its index of Pods by owner also finds those without one. */
+/**
+ * Upstream tests that do not apply here. Related Pods are covered by the deletion order, and upstream's owner index
+ * also returns orphans.
+ */
 const unanswered = ["TestFilterPodsByOwner", "TestGetReplicaSetsWithSameController"]
-/** Answered in ownership.test.ts. */
+/** Covered in ownership.test.ts. */
 const elsewhere = ["TestPodControllerLookup"]
 
 describeTable("replicaset", (cases) => {
-  test("leaves open what is listed, and nothing else", () => {
+  test("skips only the listed upstream tests", () => {
     const open = cases.filter((item) => agrees(item) === undefined && !isOld(item)).map(({ test: name }) => name)
     expect(new Set(open)).toEqual(new Set([...unanswered, ...elsewhere]))
   })

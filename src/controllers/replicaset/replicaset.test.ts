@@ -10,7 +10,7 @@ const setOf = (replicas: number, spec: object = {}): object => ({
 })
 
 describe("a ReplicaSet", () => {
-  it("makes one Pod, then two, then four, and counts them afterwards", () => {
+  it("creates Pods in slow-start batches, and then counts them", () => {
     const world = new Workloads({ hide: / events / })
     expect(Workloads.plain(world.create(sets, setOf(5)))).toMatchInlineSnapshot(`
       "admin create replicasets rs: wants 5, replicas 0
@@ -28,7 +28,7 @@ describe("a ReplicaSet", () => {
     `)
   })
 
-  it("runs over ReplicationControllers, too, whose Pods budgets count", () => {
+  it("also manages ReplicationControllers, whose Pods count towards disruption budgets", () => {
     const world = new Workloads({ hide: / (events|poddisruptionbudgets)/ })
     const path = "/api/v1/namespaces/default/replicationcontrollers"
     expect(
@@ -64,7 +64,7 @@ describe("a ReplicaSet", () => {
     expect(world.all("Pod").filter(({ metadata }) => !("deletionTimestamp" in (metadata as object)))).toEqual([])
   })
 
-  it("says what it did", () => {
+  it("records Events for created and deleted Pods", () => {
     const world = new Workloads({ hide: /pods |replicasets/ })
     expect(Workloads.plain(world.create(sets, setOf(2)))).toMatchInlineSnapshot(`
       "replicaset-controller create events SuccessfulCreate: Created pod: rs-…
@@ -75,7 +75,7 @@ describe("a ReplicaSet", () => {
     )
   })
 
-  it("adopts a Pod that matches, releases one whose labels changed, and gives up the younger when it comes back", () => {
+  it("adopts a matching Pod, releases it when its labels change, and deletes the younger Pod when it matches again", () => {
     const world = new Workloads({ hide: / events / })
     world.create("/api/v1/namespaces/default/pods", {
       apiVersion: "v1",
@@ -120,7 +120,7 @@ describe("a ReplicaSet", () => {
     `)
   })
 
-  it("replaces a Pod as soon as it is going or has ended", () => {
+  it("replaces a Pod as soon as it is terminating or terminated", () => {
     const world = new Workloads({ hide: / events |status/ })
     world.create(sets, setOf(1))
     world.ready()
@@ -140,7 +140,7 @@ describe("a ReplicaSet", () => {
     )
   })
 
-  it("says why it could make no Pod, and tries again ever more slowly", () => {
+  it("reports a failure to create Pods, and retries with back-off", () => {
     const world = new Workloads({ hide: /pods / })
     const template = {
       ...(templateOf({ app: "rs" }) as object),
@@ -155,7 +155,7 @@ describe("a ReplicaSet", () => {
     expect(event).toContain(
       'create events FailedCreate: Error creating: Pod "rs-…" is invalid: metadata.finalizers: Invalid value: "no/name/like/this"',
     )
-    // One try each time: 5 ms, 10 ms, 20 ms … later.
+    // One attempt per retry, after 5 ms, 10 ms, 20 ms and so on.
     expect(again).toHaveLength(7)
   })
 })

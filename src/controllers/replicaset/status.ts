@@ -8,12 +8,15 @@ import { isAvailable } from "./pods.ts"
 
 export type Status = NonNullable<ReplicaSet["status"]>
 
-/** What went wrong while Pods were made or deleted. */
+/** An error from creating or deleting Pods. */
 export interface Failure {
   readonly message: string
 }
 
-/** The status that the Pods give; a failure, or its end, shows as the condition ReplicaFailure. Counts of zero are left out, except of Pods and of those that go. */
+/**
+ * Computes the status from the Pods. A failure sets the ReplicaFailure condition, and its absence removes it. Zero
+ * counts are omitted, except replicas and terminatingReplicas.
+ */
 export function statusOf(
   set: ReplicaSet,
   active: readonly Pod[],
@@ -32,7 +35,7 @@ export function statusOf(
     ...(labelled > 0 ? { fullyLabeledReplicas: labelled } : {}),
     ...(ready > 0 ? { readyReplicas: ready } : {}),
     ...(available > 0 ? { availableReplicas: available } : {}),
-    // ReplicationControllers do not tell that.
+    // ReplicationControllers have no such field.
     ...(set.kind === "ReplicationController" ? {} : { terminatingReplicas: terminating.length }),
     ...(set.metadata.generation === undefined ? {} : { observedGeneration: set.metadata.generation }),
     ...(conditions.length > 0 ? { conditions: [...conditions] } : {}),
@@ -59,6 +62,5 @@ function conditionsOf(
   })
 }
 
-/** Whether the server has that status already. */
 export const isCurrent = ({ status }: ReplicaSet, next: Status): boolean =>
   equalJson(status as unknown as Json, next as unknown as Json)

@@ -13,7 +13,7 @@ const [pods, services, claims] = ["pods", "services", "persistentvolumeclaims"].
   (plural) => counterOf("", plural) as Counter,
 ) as [Counter, Counter, Counter]
 
-/** Recorded objects leave out what says nothing. */
+/** Recorded objects omit empty fields. */
 const objectOf = (value: unknown): ApiObject => ({ metadata: { name: "" }, ...(value as object) }) as ApiObject
 const listOf = (usage: Usage): ResourceList =>
   Object.fromEntries(Object.entries(usage).map(([name, amount]) => [name, formatQuantity(amount)]))
@@ -23,7 +23,7 @@ const usageOf =
   (row: Row): boolean =>
     sameAmounts(listOf(counter.usage(objectOf(row[of]), now)), row["usage"])
 
-/** All for Pods, where a row names none. */
+/** The default for rows that list no scopes: all Pod scopes. */
 const everyScope = ["Terminating", "NotTerminating", "BestEffort", "NotBestEffort", "CrossNamespacePodAffinity"].map(
   (scopeName) => ({ scopeName, operator: "" }),
 )
@@ -31,7 +31,7 @@ const everyScope = ["Terminating", "NotTerminating", "BestEffort", "NotBestEffor
 const matching = (counter: Counter, object: unknown, { selectors = everyScope, wantSelectors }: Columns): boolean =>
   JSON.stringify(selectors.filter((scope) => counter.isIn?.(scope, objectOf(object)))) === JSON.stringify(wantSelectors)
 
-/** What the rows have of these. */
+/** The columns that these tests read. Each row has only some of them. */
 interface Columns {
   readonly quota: object
   readonly items: readonly ApiObject[]
@@ -63,18 +63,18 @@ const judges: Judges = {
 }
 
 describeJudged("resource-quota", judges, [
-  // How its own queues and its configuration work, and devices, which are not simulated.
+  // Tests of upstream's queues and configuration, and of device claims, which are not simulated.
   "TestAddQuota",
   "TestAdmitLimitedScopeWithCoverQuota",
   "TestResourceClaimEvaluatorUsage",
   "TestResourceClaimEvaluatorMatchingResources",
   "TestResourceClaimEvaluatorHandles",
-  // What is asked of objects here at once, or as it is done, not by functions of their own.
+  // Tests of helper functions whose logic is inlined here.
   "TestPodEvaluatorHandles",
   "TestPodEvaluatorUsageStats",
   "TestPersistentVolumeClaimEvaluatorHandles",
   "TestServiceConstraintsFunc",
   "TestServiceEvaluatorHandles",
-  // No kubelet here resizes containers that run.
+  // The resizing of running containers is not covered here.
   "TestPodEvaluatorUsageResourceResize",
 ])

@@ -20,7 +20,7 @@ const statusOf = (world: Workloads): object => ({
   ...(world.object("resourcequotas/default/few") as unknown as Quota | undefined)?.status,
 })
 
-/** What the server says of it. */
+/** Creates an object and returns the API server's error message, or "well" on success. */
 function made(world: Workloads, path: string, object: object): string {
   world.create(path, object)
   return (world.responses.at(-1)?.body as Status | undefined)?.message ?? "well"
@@ -37,7 +37,7 @@ const makeMap = (world: Workloads, name: string, query = ""): string =>
   made(world, `${core}/configmaps${query}`, { apiVersion: "v1", kind: "ConfigMap", metadata: { name } })
 
 describe("a resource quota", () => {
-  it("counts at once what comes, lets no more in than it says, and takes back what goes", () => {
+  it("counts new objects immediately, rejects those over the limit, and releases deleted ones", () => {
     const world = limited({ pods: "2", "requests.cpu": "1" })
     expect(statusOf(world)).toEqual({
       hard: { pods: "2", "requests.cpu": "1" },
@@ -55,7 +55,7 @@ describe("a resource quota", () => {
     expect(statusOf(world)).toMatchObject({ used: { pods: "0", "requests.cpu": "0" } })
   })
 
-  it("is enough for exactly so many Pods that come at one time", () => {
+  it("admits exactly the limit when many Pods are created at once", () => {
     const world = limited({ pods: "5" })
     world.create("/apis/apps/v1/namespaces/default/replicasets", {
       apiVersion: "apps/v1",
@@ -71,7 +71,7 @@ describe("a resource quota", () => {
     expect(world.pods).toHaveLength(7)
   })
 
-  it("says of what it will not count that nobody does", () => {
+  it("warns about resources that it does not count", () => {
     const world = limited({ "count/ingresses.networking.k8s.io": "1", "count/deployments.apps": "1" })
     expect(world.responses.at(-1)?.headers["warning"]).toContain(
       "spec.hard[count/ingresses.networking.k8s.io]: not simulated",
@@ -79,7 +79,7 @@ describe("a resource quota", () => {
     expect(statusOf(world)).toMatchObject({ used: { "count/deployments.apps": "0" } })
   })
 
-  it("leaves alone what is outside its scopes", () => {
+  it("ignores objects outside its scopes", () => {
     const world = limited({ pods: "0" }, { scopes: ["Terminating"] })
     makePod(world, "long")
     expect(makePod(world, "short", {}, { activeDeadlineSeconds: 10 })).toContain(
@@ -88,7 +88,7 @@ describe("a resource quota", () => {
     expect(world.pods).toEqual(["long"])
   })
 
-  it("counts a Service that becomes more, and nothing in a dry run", () => {
+  it("counts a Service that is updated to NodePort, and ignores dry runs", () => {
     const world = limited({ "services.nodeports": "1", "count/configmaps": "2" })
     makeMap(world, "dry", "?dryRun=All")
     expect(statusOf(world)).toMatchObject({ used: { "count/configmaps": "1", "services.nodeports": "0" } })

@@ -9,7 +9,7 @@ import { compareQuantity, quantityOf } from "../../base/quantity.ts"
 import { minutes, nextOnGrid } from "../../base/time.ts"
 import { readOf, settled, sources, type Controller, type Source } from "../runtime/contract.ts"
 
-/** How often it counts everything, whatever happens. */
+/** The period of full recalculations. */
 const period = minutes(5)
 
 const counterFor = (source: Source): Counter | undefined => counterOf(sources[source].group, sources[source].plural)
@@ -17,8 +17,9 @@ const counted = (Object.keys(sources) as Source[]).filter(counterFor)
 const sourceOf = new Map(counted.map((source) => [counterFor(source), source]))
 
 /**
- * The resource quota controller: says in a quota's status what holds and how much of it is used. The API server itself counts what comes, so
- * that this controller is woken only by what a quota newly limits and by what goes. Upstream: pkg/controller/resourcequota.
+ * The resource quota controller: writes a quota's hard limits and usage to its status. The API server counts new usage
+ * itself, so this controller is woken only by changed limits and by released usage. Upstream:
+ * pkg/controller/resourcequota.
  */
 export const resourceQuota: Controller = {
   name: "resourcequota",
@@ -81,7 +82,7 @@ export const resourceQuota: Controller = {
   },
 }
 
-/** Whether something that was counted is gone or has ended. */
+/** Whether a change lowers an object's usage, for example because it was deleted or has terminated. */
 function usesLess(counter: Counter, before: ApiObject, object: ApiObject | undefined, now: Instant): boolean {
   const usage = object ? counter.usage(object, now) : {}
   return Object.entries(counter.usage(before, now)).some(

@@ -18,7 +18,7 @@ const node = (revision: number, annotations = {}) => ({
 })
 const told = (revision: number, annotations = {}) => ({ type: "MODIFIED", object: node(revision, annotations) })
 
-/** Greets each Node once: with an annotation, and an event when that is written. */
+/** Annotates each Node once, and records an Event when that succeeds. */
 const greeter: Controller = {
   name: "greeter",
   account: "greeter",
@@ -110,8 +110,8 @@ const timesOf = ({ asked }: FollowerWorld, word: string): readonly Micros[] =>
 const waitsOf = (times: readonly Micros[]): number[] =>
   times.slice(1).map((at, i) => Math.round((at - (times[i] ?? 0)) / 1_000))
 
-describe("what a controller writes", () => {
-  it("is written once, however late its cache sees it, and whatever older revisions it sees before", () => {
+describe("a controller's write", () => {
+  it("is sent only once, even if the cache is late or first delivers older revisions", () => {
     const late = worldOf({
       watches: [begins({ micros: seconds(30), items: [told(9, { greeted: "yes" })] })],
       patches: [patched],
@@ -123,7 +123,7 @@ describe("what a controller writes", () => {
     expect(timesOf(older, path)).toHaveLength(1)
   })
 
-  it("holds its key no longer than the object is there", () => {
+  it("releases its key when the object is deleted", () => {
     const past = worldOf({
       watches: [begins({ micros: seconds(1), items: [{ type: "DELETED", object: node(10) }] })],
       patches: [patched],
@@ -134,7 +134,7 @@ describe("what a controller writes", () => {
     expect(working?.held.size).toBe(0)
   })
 
-  it("is written again when it is refused, after 5 ms and twice as long each time; events are told once, when it has succeeded", () => {
+  it("is retried after a refusal with a back-off that doubles from 5 ms, and records its Events once, on success", () => {
     const world = worldOf({
       watches: [begins({ micros: seconds(5), items: [told(9, { greeted: "yes" })] })],
       patches: [{ status: 500 }, { status: 409 }, { status: 500 }, { status: 500 }, patched],
@@ -143,7 +143,7 @@ describe("what a controller writes", () => {
     const waits = waitsOf(timesOf(world, path))
     expect(waits).toHaveLength(4)
     for (const [i, wait] of waits.entries()) {
-      // The way there and back comes on top.
+      // The round trip adds to the back-off.
       expect(wait).toBeGreaterThanOrEqual(5 * 2 ** i)
       expect(wait).toBeLessThan(5 * 2 ** i + 3)
     }
@@ -153,8 +153,8 @@ describe("what a controller writes", () => {
   })
 })
 
-describe("what a controller waits for", () => {
-  it("brings it back to the key at that time", () => {
+describe("a wait plan", () => {
+  it("reconciles the key again at the given time", () => {
     const looks: Micros[] = []
     const patient: Controller = {
       ...greeter,
@@ -171,7 +171,7 @@ describe("what a controller waits for", () => {
     )
     world.run(seconds(20))
     expect(waitsOf(looks).slice(0, 2)).toEqual([700, 700])
-    // The last look is the one that finds the Node gone.
+    // The last reconcile finds the Node deleted.
     expect(looks).toHaveLength(4)
   })
 })

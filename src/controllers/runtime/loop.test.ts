@@ -19,7 +19,7 @@ const node = (revision: number, uid = "u"): ApiObject => ({
   metadata: { name: "a", uid, resourceVersion: String(revision) },
 })
 
-/** A loop without a network around a controller that writes once and is content then. */
+/** A loop without a network, around a controller that writes once and is then settled. */
 function bench(more: Partial<Controller> = {}) {
   let looks = 0
   const plan: Plan = { type: "write", writes: [write], because: { say: "test", read: [] } }
@@ -64,7 +64,10 @@ function bench(more: Partial<Controller> = {}) {
   return {
     working,
     looks: () => looks,
-    /** The cache holds that object, or none, and has come so far; `told` says whether that is a change of the object. */
+    /**
+     * Sets the cached object (or none) and the informer's revision. `isChange` also delivers it as a change of the
+     * object.
+     */
     see: (object: ApiObject | undefined, revision: number, told: boolean): void => {
       if (object) nodes.cache.set("a", object)
       else nodes.cache.delete("a")
@@ -87,8 +90,8 @@ function bench(more: Partial<Controller> = {}) {
   }
 }
 
-describe("a key with a write under way", () => {
-  it("is held until the write is answered and seen, whichever is first", () => {
+describe("a key with a write in flight", () => {
+  it("is held until the write's response has arrived and the cache shows it, in either order", () => {
     for (const seenFirst of [true, false]) {
       const { working, looks, see, answer } = bench()
       see(node(5), 5, false)
@@ -102,7 +105,7 @@ describe("a key with a write under way", () => {
     }
   })
 
-  it("comes again as late as after any change, where its controller gathers them", () => {
+  it("is requeued after the batching delay if its controller batches changes", () => {
     const { working, looks, see, answer } = bench({ gathers: { micros: seconds(1), wakes: () => [] } })
     see(node(5), 5, false)
     answer(node(7))
@@ -110,7 +113,7 @@ describe("a key with a write under way", () => {
     expect([working.held.size, looks(), working.queue.later.get("a")?.at]).toEqual([0, 1, seconds(1)])
   })
 
-  it("is let go where the object went before the answer came, or another took its name", () => {
+  it("is released if the object was deleted or replaced before the response arrived", () => {
     for (const [object, revision] of [
       [undefined, 8],
       [node(8, "other"), 8],
@@ -125,7 +128,7 @@ describe("a key with a write under way", () => {
     }
   })
 
-  it("is let go by a bookmark that has come past the write", () => {
+  it("is released by a bookmark past the write's revision", () => {
     const { working, see, answer } = bench()
     see(node(5), 5, false)
     see(node(5), 5, true)
@@ -138,7 +141,7 @@ describe("a key with a write under way", () => {
 })
 
 describe("the controllers", () => {
-  it("keep nothing of Nodes that are gone, whenever they go and however many they were", () => {
+  it("keep no state for deleted Nodes, whenever and however many are deleted", () => {
     const script = new ClusterScript({ nodes: 3 })
     script.play("run 20s")
     const working = (): ManagerState["working"] =>

@@ -12,13 +12,13 @@ const nameLabel = "statefulset.kubernetes.io/pod-name"
 /** The number at the end of a Pod's name; -1 for none. */
 export const ordinalOf = ({ metadata }: Pod): number => Number(/-(\d+)$/.exec(metadata.name)?.[1] ?? -1)
 
-/** Whether a Pod's name makes it one of the set: a name is taken up again when its Pod is gone. */
+/** Whether a Pod's name has the form SET-ORDINAL. Names are reused once their Pod is gone. */
 export const isMember = ({ metadata }: StatefulSet, pod: Pod): boolean =>
   pod.metadata.name === `${metadata.name}-${ordinalOf(pod)}`
 
 export const revisionOf = ({ metadata }: Pod): string => metadata.labels?.[revisionLabel] ?? ""
 
-/** Whether the Pod still carries its own name, by which a Service can choose it alone. */
+/** Whether the Pod has its pod-name label, which lets a Service select it individually. */
 export const isLabelled = ({ metadata }: Pod): boolean => metadata.labels?.[nameLabel] === metadata.name
 
 export const nameLabelOf = ({ metadata }: Pod): Readonly<Record<string, string>> => ({ [nameLabel]: metadata.name })
@@ -28,11 +28,11 @@ const templatesOf = ({ spec }: StatefulSet): readonly Claim[] =>
 const claimName = (template: Claim, { metadata }: StatefulSet, ordinal: number): string =>
   `${template.metadata.name}-${metadata.name}-${ordinal}`
 
-/** Names of the claims of a member, in the order of their templates. */
+/** The names of an ordinal's claims, in template order. */
 export const claimNames = (set: StatefulSet, ordinal: number): readonly string[] =>
   templatesOf(set).map((template) => claimName(template, set, ordinal))
 
-/** Claims of storage that stay when their Pod goes. Upstream: getPersistentVolumeClaims. */
+/** The PersistentVolumeClaims of an ordinal, which outlive its Pod. Upstream: getPersistentVolumeClaims. */
 export function claimsFor(set: StatefulSet, ordinal: number): readonly Claim[] {
   return templatesOf(set).map((template) => {
     const { name: _, namespace: __, ...metadata } = template.metadata
@@ -51,7 +51,10 @@ export function claimsFor(set: StatefulSet, ordinal: number): readonly Claim[] {
   })
 }
 
-/** A member with its name, its storage and the template of a revision. Upstream: newVersionedStatefulSetPod. */
+/**
+ * The Pod for an ordinal, with its stable name, its volumes and a revision's template. Upstream:
+ * newVersionedStatefulSetPod.
+ */
 export function podFor(
   set: StatefulSet,
   ordinal: number,

@@ -14,11 +14,14 @@ const policyOf = ({ spec }: StatefulSet): Policy => spec?.persistentVolumeClaimR
 const keepsAll = ({ whenDeleted, whenScaled }: Policy): boolean => whenDeleted !== "Delete" && whenScaled !== "Delete"
 const referencesOf = ({ metadata }: Claim): readonly OwnerReference[] => metadata.ownerReferences ?? []
 
-/** Whether a reference means an object of that kind and name, this one or an earlier. */
+/** Whether a reference has this object's kind and name, regardless of uid. */
 const names = (reference: OwnerReference, { metadata }: ApiObject, of: Managing): boolean =>
   reference.kind === of.kind && reference.apiVersion === of.apiVersion && reference.name === metadata.name
 
-/** Whether somebody else manages the claim, who is not to be meddled with. Upstream: hasUnexpectedController. */
+/**
+ * Whether another controller owns the claim, in which case the retention policy is ignored. Upstream:
+ * hasUnexpectedController.
+ */
 export function isOthers(claim: Claim, set: StatefulSet, pod: Pod): boolean {
   if (keepsAll(policyOf(set))) return false
   return referencesOf(claim).some((reference) => {
@@ -28,7 +31,10 @@ export function isOthers(claim: Claim, set: StatefulSet, pod: Pod): boolean {
   })
 }
 
-/** Who takes a member's claim along when it goes: its set when that is deleted, or its Pod when the set has become smaller. */
+/**
+ * The owner with which a claim should be garbage-collected: its Pod after a scale-down, or else its StatefulSet,
+ * according to the policy.
+ */
 function keeperOf(set: StatefulSet, pod: Pod): OwnerReference | undefined {
   const { whenDeleted, whenScaled } = policyOf(set)
   const [owner, of] =
@@ -46,8 +52,9 @@ function keeperOf(set: StatefulSet, pod: Pod): OwnerReference | undefined {
 }
 
 /**
- * The owners that a claim is to have by the set's persistentVolumeClaimRetentionPolicy; undefined where it has them, or belongs to an
- * earlier set or Pod of that name. Upstream: isClaimOwnerUpToDate, updateClaimOwnerRefForSetAndPod.
+ * The owner references that a claim should have under persistentVolumeClaimRetentionPolicy. Undefined if they are
+ * already correct, or if it belongs to an earlier set or Pod with the same name. Upstream: isClaimOwnerUpToDate,
+ * updateClaimOwnerRefForSetAndPod.
  */
 export function ownersFor(claim: Claim, set: StatefulSet, pod: Pod): readonly OwnerReference[] | undefined {
   const references = referencesOf(claim)
@@ -66,7 +73,10 @@ export function ownersFor(claim: Claim, set: StatefulSet, pod: Pod): readonly Ow
   return isRight ? undefined : [...others, ...(keeper ? [keeper] : [])]
 }
 
-/** Whether a claim is still on its way out with an earlier Pod: its successor waits for a new one. Upstream: PodClaimIsStale. */
+/**
+ * Whether a claim is still owned by an earlier Pod and about to be deleted. The new Pod must wait for a new claim.
+ * Upstream: PodClaimIsStale.
+ */
 export const isLeaving = (claim: Claim, set: StatefulSet, podName: string): boolean =>
   policyOf(set).whenScaled === "Delete" &&
   referencesOf(claim).some((reference) => names(reference, { metadata: { name: podName } } as Pod, pods))

@@ -7,7 +7,7 @@ import { ordinalOf, revisionOf } from "./members.ts"
 
 export type Status = NonNullable<StatefulSet["status"]>
 
-/** A StatefulSet, its Pods, the revision that they had and the one that they are to have. */
+/** A StatefulSet with its Pods and its current and update revisions. */
 export interface Company {
   readonly set: StatefulSet
   readonly pods: readonly Pod[]
@@ -16,7 +16,7 @@ export interface Company {
   readonly now: Instant
 }
 
-/** What is to be done now: ordinals that get a Pod, and Pods that go; `updated` of these for their old template. */
+/** The ordinals to create and the Pods to delete. `updated` counts the deletions that are for a rolling update. */
 export interface Moves {
   readonly create: readonly number[]
   readonly remove: readonly Pod[]
@@ -30,23 +30,23 @@ const runs = (pod: Pod): boolean => pod.status?.phase === "Running" && isReady(p
 const startOf = ({ spec }: StatefulSet): number => spec?.ordinals?.start ?? 0
 const partitionOf = ({ spec }: StatefulSet): number => spec?.updateStrategy?.rollingUpdate?.partition ?? 0
 
-/** Whether a Pod's number is one of those that the set is to have. */
+/** Whether a Pod's ordinal is in the set's desired range. */
 export function isWanted(set: StatefulSet, pod: Pod): boolean {
   const place = ordinalOf(pod) - startOf(set)
   return place >= 0 && place < (set.spec?.replicas ?? 1)
 }
 
-/** The revision of a new Pod: below the partition the one that its set has had. */
+/** The revision for a new Pod: the current one below the partition, and the update revision otherwise. */
 export const revisionFor = ({ set, current, update }: Company, ordinal: number): ControllerRevision =>
   set.spec?.updateStrategy?.type === "RollingUpdate" && ordinal < startOf(set) + partitionOf(set) ? current : update
 
-/** So many Pods are made after one look, and the next ones after the next. Upstream sends all, which its budget of requests holds back. */
+/** The most Pods to create in one reconcile. Upstream sends all the requests and lets its rate limiter delay them. */
 const burst = 500
 
 /**
- * One look at the company. In order (OrderedReady) nothing is done after the first member that is not available yet, and one thing at
- * a time: up from the lowest missing one, down from the highest surplus one, and only then replaced for the new template, from the
- * highest down. In parallel all that is missing comes and all that is too much goes. Upstream: updateStatefulSet.
+ * The Pod changes for one reconcile. OrderedReady makes one change at a time and stops at the first unavailable Pod: it
+ * creates from the lowest ordinal, scales down from the highest, and only then updates from the highest. Parallel
+ * creates and deletes all at once. Upstream: updateStatefulSet.
  */
 export function movesOf(company: Company): Moves {
   const { set, pods, now } = company
@@ -75,7 +75,7 @@ export function movesOf(company: Company): Moves {
   return moves(old ? 1 : 0)
 }
 
-/** The highest Pod of an old template, if all above it serve. */
+/** The highest-ordinal Pod with an old revision, if all Pods above it are available. */
 function nextOld(
   { set, update }: Company,
   end: number,
@@ -90,7 +90,10 @@ function nextOld(
   return undefined
 }
 
-/** Counts of zero are left out, but for those of Pods and of available ones. Upstream: computeReplicaStatus, completeRollingUpdate. */
+/**
+ * Zero counts are omitted, except replicas and availableReplicas. Upstream: computeReplicaStatus,
+ * completeRollingUpdate.
+ */
 export function statusOf({ set, pods, current, update, now }: Company, updated = 0): Status {
   const count = (test: (pod: Pod) => boolean): number => pods.filter(test).length
   const of = ({ metadata }: ControllerRevision): number =>

@@ -25,7 +25,7 @@ const policy = (value: Row): object => ({
   whenDeleted: given<string>(value, "setDeletePolicy"),
 })
 
-/** The owners that a claim without any comes to have, as the table asks for them. */
+/** Checks the owners that a claim without any is given against the row. */
 function keepers(value: Row, place: number): boolean {
   const owner = set("ss", "ss-456", { replicas: 2, persistentVolumeClaimRetentionPolicy: policy(value) })
   const stranger: OwnerReference = {
@@ -47,7 +47,7 @@ function keepers(value: Row, place: number): boolean {
   )
 }
 
-/** Verdicts by upstream's test; undefined for rows that no function here answers. */
+/** One check per upstream test. It returns undefined for rows that do not apply here. */
 const judges: Judges = {
   TestIsClaimOwnerUpToDate: (value) => keepers(value, given<number | undefined>(value, "ordinal") ?? 0),
   TestUpdateClaimOwnerRefForSetAndPod: (value) => keepers(value, given<boolean>(value, "condemned") ? 8 : 1),
@@ -95,7 +95,10 @@ const judges: Judges = {
   },
 }
 
-/** Of a history and references of its own, of gates that are shut, and of numbers for a monitor. */
+/**
+ * Not applicable: tests of upstream's history client and owner reference helpers, of disabled feature gates, and of
+ * metrics.
+ */
 const unanswered = [
   "TestFindEqualRevisions",
   "TestGetStatefulSetMaxUnavailable",
@@ -115,7 +118,7 @@ const unanswered = [
   "TestUpdateClaimControllerRef",
 ]
 
-/** Arguments and results of a function while upstream's tests ran. */
+/** Checks a call recorded from upstream's tests against its recorded results. */
 function answers({ value, recordedAt }: Case): boolean {
   const {
     function: name,

@@ -34,7 +34,7 @@ const going = (world: Workloads): readonly unknown[] =>
     .map(({ metadata }) => (metadata as JsonObject)["name"])
 
 describe("a StatefulSet", () => {
-  it("makes its Pods one after the other, each with its claim first", () => {
+  it("creates its Pods one at a time, each after its claim", () => {
     const world = lab()
     const told = Workloads.plain(world.create(path, db({ volumeClaimTemplates: [storage] })))
       .split("\n")
@@ -48,7 +48,7 @@ describe("a StatefulSet", () => {
     expect(world.pods).toEqual(["db-0", "db-1"])
   })
 
-  it("gives its Pods up one after the other from the highest, each when the one before is gone", () => {
+  it("scales down one Pod at a time from the highest ordinal, waiting for each to be deleted", () => {
     const world = lab()
     world.create(path, db())
     for (let i = 0; i < 3; i++) world.ready()
@@ -58,7 +58,7 @@ describe("a StatefulSet", () => {
     expect([world.pods, going(world)]).toEqual([["db-0", "db-1"], ["db-1"]])
   })
 
-  it("replaces its Pods for a new template from the highest, and goes on when that one serves", () => {
+  it("updates its Pods from the highest ordinal, waiting for each to become available", () => {
     const world = lab()
     world.create(path, db({ replicas: 2 }))
     for (let i = 0; i < 2; i++) world.ready()
@@ -76,7 +76,7 @@ describe("a StatefulSet", () => {
     expect(images()).toEqual(["nginx:2", "nginx:2"])
   })
 
-  it("keeps the templates that a Pod still has, and of others no more than it is to remember", () => {
+  it("keeps the revisions that Pods use, and others only up to revisionHistoryLimit", () => {
     const world = lab()
     world.create(path, db({ replicas: 1, updateStrategy: { type: "OnDelete" }, revisionHistoryLimit: 0 }))
     world.ready()
@@ -86,7 +86,7 @@ describe("a StatefulSet", () => {
     expect(world.all("ControllerRevision")).toHaveLength(2)
   })
 
-  it("in parallel makes them all at once, and gives up those that are too many at once", () => {
+  it("with Parallel creates and deletes Pods all at once", () => {
     const world = lab()
     world.create(path, db({ podManagementPolicy: "Parallel" }))
     expect(world.pods).toEqual(["db-0", "db-1", "db-2"])
@@ -97,7 +97,7 @@ describe("a StatefulSet", () => {
   })
 
   it.each(["OrderedReady", "Parallel"])(
-    "that is to have two billion Pods (%s) begins with the first ones",
+    "with two billion replicas (%s) starts with the first Pods",
     (podManagementPolicy) => {
       const world = lab()
       world.create(path, db({ podManagementPolicy, replicas: 2_147_483_647 }))
@@ -106,7 +106,7 @@ describe("a StatefulSet", () => {
     },
   )
 
-  it("keeps the claims of a Pod that is scaled away, unless its policy gives them to the Pod", () => {
+  it("deletes the claim of a scaled-down Pod with whenScaled Delete, by making the Pod its owner", () => {
     const world = lab()
     const keeps = { whenScaled: "Delete", whenDeleted: "Retain" }
     world.create(
@@ -127,7 +127,7 @@ describe("a StatefulSet", () => {
     expect(claims(world)).toEqual(["data-db-0"])
   })
 
-  it("below the partition keeps the old template, also for a Pod that is made anew", () => {
+  it("keeps the old template below the partition, even for a recreated Pod", () => {
     const world = lab()
     world.create(path, db({ podManagementPolicy: "Parallel", replicas: 2 }))
     world.ready()

@@ -11,10 +11,12 @@ const volumeFinalizer = "kubernetes.io/pv-protection"
 const claimKeys = (pod: Pod, claims = allClaimsOf): readonly string[] =>
   claims(pod).map((name) => `${pod.metadata.namespace}/${name}`)
 
-/** Such a Pod releases its ephemeral claims, or a foreground deletion would have each wait for the other. */
+/**
+ * A shut-down Pod releases its ephemeral claims. Otherwise, in a foreground deletion, each would wait for the other.
+ */
 const isShutDown = ({ metadata }: Pod): boolean => metadata.deletionGracePeriodSeconds === 0
 
-/** Keeps a claim that was deleted until no Pod that has a node refers to it. Upstream: persistentvolumeclaim-protection-controller. */
+/** Keeps a deleted claim until no scheduled Pod uses it. Upstream: persistentvolumeclaim-protection-controller. */
 export const claimProtection: Controller = {
   name: "pvc-protection",
   account: "pvc-protection-controller",
@@ -42,7 +44,7 @@ export const claimProtection: Controller = {
   },
 }
 
-/** Keeps a volume that was deleted while it is bound. Upstream: persistentvolume-protection-controller. */
+/** Keeps a deleted volume for as long as it is bound. Upstream: persistentvolume-protection-controller. */
 export const volumeProtection: Controller = {
   name: "pv-protection",
   account: "pv-protection-controller",

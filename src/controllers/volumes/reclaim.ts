@@ -1,4 +1,4 @@
-// What the PersistentVolume controller does with a released volume. Upstream: reclaimVolume.
+// Reclaims a released volume. Upstream: reclaimVolume.
 import { goQuote } from "../../api/go-text.ts"
 import { provisionedByAnnotation } from "../../api/rules/csi.ts"
 import type { Volume } from "../../api/rules/volume-matching.ts"

@@ -34,7 +34,7 @@ export function setFinalizer(source: Source, object: ApiObject, finalizer: strin
   })
 }
 
-/** Makes the Events of one component. */
+/** Builds the Events of one component. */
 export const eventsOf =
   (component: string) =>
   (object: ApiObject, type: "Normal" | "Warning", reason: string, message: string): Told => ({

@@ -42,7 +42,7 @@ const compiled = (): object =>
 
 /** An interpreter. Its only imports are the clock that is set here and the function from `hostFunction`. */
 export class QuickJs {
-  /** What `Date` shows, in microseconds since 1970. */
+  /** The time that `Date` returns, in microseconds since 1970. */
   clockMicros = 0
   /** Receives the argument of each call of the host function. */
   onMessage: (text: string) => void = () => undefined

@@ -27,7 +27,7 @@ it("takes random numbers from the seed, and keeps nothing between runs", () => {
   expect(resultOf(body)).not.toEqual(resultOf(body, { seed: 2 }))
 })
 
-it("offers nothing of the host", () => {
+it("exposes no host APIs", () => {
   const names = ["process", "self", "document", "localStorage", "XMLHttpRequest", "WebAssembly", "std", "os"]
   expect(resultOf(`return ${JSON.stringify(names)}.filter((name) => name in globalThis)`)?.["value"]).toEqual([])
   expect(resultOf('await fetch("/")')?.["text"]).toContain("fetch is not simulated")

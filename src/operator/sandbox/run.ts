@@ -21,7 +21,7 @@ export interface RunInput {
 }
 
 export interface RunOutput {
-  /** What the SDK sent, in order. The code can tamper with these, so their fields are not to be trusted. */
+  /** The SDK's messages, in order. The code can tamper with these, so their fields cannot be trusted. */
   readonly messages: readonly JsonObject[]
   /** The limit that stopped the run. */
   readonly exceeded?: string
