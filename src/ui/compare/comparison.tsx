@@ -74,7 +74,7 @@ function Outcome({ compared, names }: { readonly compared: Compared; readonly na
   const { ready, forkedAt, ends } = compared
   return (
     <section
-      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
       tabIndex={0}
       aria-label={t("comparison>title")}
       className="grid min-h-0 flex-1 gap-x-4 [container:outcome/size] overflow-y-auto px-3 py-2 outline-offset-[-2px] @[720px]:grid-cols-[3fr_2fr] @[720px]:grid-rows-[minmax(0,1fr)] @[720px]:overflow-hidden"

@@ -23,7 +23,7 @@ export function Commands() {
   return (
     <section
       ref={box}
-      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
       tabIndex={0}
       aria-label={t("commands>log")}
       className="h-full overflow-y-auto px-3 py-2 outline-offset-[-2px]"

@@ -48,7 +48,7 @@ export function EventLines() {
     <div className="relative h-full">
       <section
         ref={box}
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={t("dock>log")}
         className="h-full overflow-y-auto py-1 outline-offset-[-2px]"

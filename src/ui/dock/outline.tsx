@@ -26,7 +26,7 @@ export function Outline() {
   const zones = [...new Set(others.map(({ zone }) => zone))].sort((a, b) => (a < b ? -1 : 1))
   return (
     <section
-      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
       tabIndex={0}
       aria-label={t("dock>outlineTitle")}
       className="h-full overflow-y-auto px-3 py-2 outline-offset-[-2px]"

@@ -1,4 +1,4 @@
-// oxlint-disable-next-line import/default -- Vite makes it
+// oxlint-disable-next-line import/default -- Vite generates the default export
 import source from "../../../lessons/examples/config-mirror.js?raw"
 import { replaceFile } from "./files/actions.ts"
 

@@ -37,7 +37,7 @@ export function Result() {
         </button>
       </div>
       <pre
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={t("editor>result>title")}
         className="max-h-28 overflow-y-auto px-3 pb-2 text-small leading-[17px] break-words whitespace-pre-wrap"

@@ -3,10 +3,10 @@ import { world } from "../engine/world.ts"
 import { lineText } from "../../messages/say.ts"
 
 const gapMillis = 2_000
-/** More at once would be talked over: the newest count. */
+/** The most lines announced at once. More would overlap, so only the newest are read. */
 const saidMax = 3
 
-/** Says interesting lines to screen readers, politely, at most every two seconds. */
+/** Announces interesting event lines to screen readers in a polite live region, at most every two seconds. */
 export function Announcer() {
   const [said, setSaid] = useState("")
   useEffect(() => {
@@ -18,7 +18,7 @@ export function Announcer() {
       const { marks } = world.getState()
       const newest = seen.at(-1)
       const told = newest ? marks.indexOf(newest) : 0
-      // What was told of another branch is not news.
+      // After a branch switch, the other branch's marks are not new.
       const fresh = told < 0 ? [] : marks.slice(newest ? told + 1 : 0)
       seen = marks
       last = performance.now()

@@ -16,7 +16,7 @@ import { Timeline } from "../timeline/timeline.tsx"
 import { Tips } from "../widgets/tips.tsx"
 import { Windows } from "./dialogs.tsx"
 
-/** The page: with room, panes side by side; without, the diagram and one tab at a time. */
+/** The page: panes side by side if there is room, and otherwise the diagram with one tab at a time. */
 export function App() {
   const compact = useCompact()
   return (
@@ -71,7 +71,7 @@ function RoomyMain() {
   )
 }
 
-/** As large as its reader has it, or as there is room for. */
+/** A pane of the size that the user set, shrunk if there is not enough room. */
 function Pane({
   of,
   className,

@@ -2,8 +2,9 @@ import { Group, Panel as Space, Separator } from "react-resizable-panels"
 import { settings, useSettings, type SizedPane } from "../state/settings.ts"
 
 /**
- * The borders between panes, to be moved by pointer and keys. They lie over the panes, between empty spaces of the same sizes: so the page can
- * be read before they are there, and nothing moves when they come.
+ * The resize handles between panes, for pointer and keyboard. They are an overlay, between empty spacers of the panes'
+ * sizes,
+ * so the page is usable before they load and nothing shifts when they do.
  */
 export function Borders() {
   const panelOpen = useSettings((state) => state.panelOpen)

@@ -9,7 +9,10 @@ import { openCommands } from "../terminal/tabs.ts"
 
 const shownMillis = 6_000
 
-/** The last command that a button or a menu ran, and its answer, for a moment; what failed stays until it is put away. The editor shows what it applied itself. */
+/**
+ * Briefly shows the last command that a button or menu ran, and its output. A failure stays until dismissed. The editor
+ * shows its own Apply results.
+ */
 export function CommandToast() {
   const t = useText()
   const compact = useCompact()
@@ -23,7 +26,7 @@ export function CommandToast() {
     const timer = setTimeout(() => setAway(id), shownMillis)
     return () => clearTimeout(timer)
   }, [id, ended, failed])
-  // A small picture has no room for it while that shows what it does.
+  // In the compact layout, the toast would cover the diagram while it shows the command's effects.
   if (!last || away === id || (compact && !ended)) return null
   return (
     <output

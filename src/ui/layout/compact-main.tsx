@@ -3,19 +3,21 @@ import { Dock } from "../dock/dock.tsx"
 import { useSettings, type Tab } from "../state/settings.ts"
 import { Stage } from "./diagram-area.tsx"
 
-/** Writing, charts and stories want more room than reading. */
+/** Editing, charts and explanations need more height than lists. */
 const sheetHeights = {
   usual: "h-32 [@media(min-height:560px)]:h-[32%]",
   terminal: "h-[42%] [@media(min-height:560px)]:h-[38%]",
   writing: "h-[62%] [@media(min-height:560px)]:h-[52%]",
 } as const
-/** A lesson speaks of the picture, and a manifest changes it: where both would be too low to be read, they stand side by side. */
+/**
+ * Lessons and the editor are used together with the diagram, so in a short, wide window they are placed side by side.
+ */
 const beside = {
   main: "wide-low:flex-row",
   sheet: "wide-low:h-auto wide-low:w-[46%] wide-low:border-t-0 wide-low:border-l",
 } as const
 
-/** Where there is no room for panes side by side: the diagram, and one tab at a time. */
+/** The compact layout: the diagram, and one tab at a time. */
 export function CompactMain({ tabs }: { readonly tabs: readonly Tab[] }) {
   const sheet = useSettings((state) => state.sheet)
   const isAsked = useSettings(({ asked }) => asked !== undefined)

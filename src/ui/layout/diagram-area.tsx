@@ -10,10 +10,10 @@ import { HistoryBanner, HistoryFrame } from "../timeline/history.tsx"
 import { UndoToast } from "../timeline/undo-toast.tsx"
 import { Waiting } from "../widgets/waiting.tsx"
 
-/** In a wide pane, notices lie on the free end of the dock's tab bar, where they hide nothing of the diagram. */
+/** In a wide pane, notices cover the free end of the dock's tab bar, so that they hide none of the diagram. */
 const onDockTabs = "@min-[620px]:right-11 @min-[620px]:-bottom-9 @min-[620px]:left-[336px]"
 
-/** The picture, with what is to be said over it. */
+/** The diagram, with its banners and notices. */
 export function Stage({ isAboveDock = false }: { readonly isAboveDock?: boolean }) {
   const isPresenting = useDiagramView(({ presenting }) => presenting)
   return (

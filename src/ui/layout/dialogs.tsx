@@ -12,7 +12,7 @@ const Share = late(async () => (await import("../keep/share.tsx")).Share)
 const Remove = late(async () => (await import("../topology/remove.tsx")).Remove)
 const Survey = late(async () => (await import("../survey/survey.tsx")).Survey)
 
-/** The window over the page that is open. */
+/** Renders the open dialog. */
 export function Windows() {
   const open = useSettings((state) => state.open)
   const shares = useKeeping(({ shareOpen }) => shareOpen)

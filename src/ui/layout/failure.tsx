@@ -11,7 +11,7 @@ import { Facts } from "../panel/section.tsx"
 const primaryButton = "rounded-card bg-accent px-3 py-1.5 font-medium text-on-accent"
 const button = "rounded-card border border-line px-3 py-1.5 hover:bg-hover"
 
-/** Says why the simulation has stopped, and how to continue. */
+/** Explains why the simulation has stopped, and how to continue. */
 export function Failure() {
   const t = useText()
   const failed = useWorld((state) => state.failed)
@@ -54,11 +54,11 @@ function FailedDownload({ failed }: { readonly failed: Failed }) {
   )
 }
 
-/** Offers the recording that leads back to the error. */
+/** Offers the recording that reproduces the error. */
 function InternalError({ failed }: { readonly failed: Failed }) {
   const t = useText()
   const { seed, eventsHandled, message } = failed
-  // A worker that ended, or never came, has none.
+  // There is no recording if the worker exited or never started.
   const hasRecording = "version" in failed.recording
   return (
     <>
@@ -101,7 +101,7 @@ function InternalError({ failed }: { readonly failed: Failed }) {
 const save = ({ seed, eventsHandled, recording, now }: Failed): void =>
   download(`orrery-${seed}-${eventsHandled}.json`, { recording, now })
 
-/** Something was not possible: says why, and what can be done about it, and goes away when read. */
+/** Shows why an action was refused and what to do about it, until dismissed. */
 export function Refusal() {
   const t = useText()
   const refused = useWorld((state) => state.refused)

@@ -79,7 +79,7 @@ export function Clock() {
   )
 }
 
-/** The way to learn something here. */
+/** Shows or hides the lesson pane. */
 function LessonsButton() {
   const t = useText()
   const open = useSettings((state) => state.lessonOpen)
@@ -99,7 +99,7 @@ function LessonsButton() {
   )
 }
 
-/** Orbits about a hub: what an orrery is. */
+/** The logo: orbits around a hub, like an orrery. */
 function Sign() {
   return (
     <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true" fill="none" stroke="currentColor">

@@ -22,7 +22,7 @@ const keys = [
 
 const close = (): void => settings.setState({ open: undefined })
 
-/** Keys, and what the signs mean. */
+/** The help dialog: keyboard shortcuts and the legend. */
 export function Help() {
   const t = useText()
   const singleKeys = useSettings((state) => state.singleKeys)
@@ -113,7 +113,7 @@ const podSigns = [
 
 const sorts: readonly Sort[] = ["write", "fault", "mend", "failure", "change"]
 
-/** Signs with what they say; a sign is drawn in fourteen by fourteen. */
+/** A section of the legend. Each icon is drawn in a 14×14 box. */
 function SignList({
   title,
   signs,

@@ -9,7 +9,7 @@ import { SetupFields, setupOf } from "./setup-fields.tsx"
 import { ProviderField, providerOf } from "./provider-field.tsx"
 import { Window } from "../widgets/window.tsx"
 
-/** A new, empty cluster, of the size that is wanted: asked for first. The one that is open stays kept. */
+/** The New cluster dialog, which asks for the topology. The open cluster stays saved. */
 export function FreshCluster() {
   const t = useText()
   const [isManual, setManual] = useState(false)

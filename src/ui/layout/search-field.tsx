@@ -3,7 +3,7 @@ import type { KeyboardEvent } from "react"
 import { useText } from "../text.ts"
 import { settings, useSettings } from "../state/settings.ts"
 
-/** Part of a name: what lacks it is dimmed in the picture and left out of the list. Escape empties it. */
+/** Filters by part of a name. Other objects are dimmed in the diagram and left out of the list. Escape clears it. */
 export function SearchField({ className = "", testId }: { readonly className?: string; readonly testId: string }) {
   const t = useText()
   const search = useSettings((state) => state.search)

@@ -7,5 +7,5 @@ const watchRoom = (listener: () => void): (() => void) => {
   return () => roomy.removeEventListener("change", listener)
 }
 
-/** Whether there is no room for panes side by side: a phone, and an embed of any size. */
+/** Whether to use the compact layout: on a small screen, and in an embed of any size. */
 export const useCompact = (): boolean => !useSyncExternalStore(watchRoom, () => roomy.matches)

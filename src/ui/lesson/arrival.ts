@@ -4,20 +4,24 @@ import { settings, showTab } from "../state/settings.ts"
 import { storage } from "../state/storage.ts"
 import { classroom, takeTurn } from "./classroom.ts"
 
-/** What a newcomer is led through. */
+/** The lesson that first-time visitors start with. */
 const firstLesson = "first-minutes"
 const key = "been-here"
 
-/** Whether this browser sees the page for the first time, and nobody sent it to a moment of theirs; asked once. One that remembers nothing would be greeted each time: it is not. */
+/**
+ * Whether this is the browser's first visit, and not from a shared link. It returns true only once.
+ * Without working storage it returns false, or every visit would count as the first.
+ */
 export function isNewcomer(): boolean {
   const isNew = storage.getItem(key) === null && location.hash.length < 2
   return storage.setItem(key, "yes") && isNew
 }
 
 /**
- * Opens the lesson or the scenario that the address names ("?lesson=silent-node", "?scenario=zone-loss"), the lesson that a newcomer begins
- * with, or the one that was being taken in the cluster that is open. Room is made for it at once, so that nothing moves when it comes; it
- * begins when there is a cluster.
+ * Opens the lesson or scenario in the URL ("?lesson=silent-node", "?scenario=zone-loss"), the first lesson for a
+ * newcomer, or the lesson
+ * in progress in the open cluster. The pane opens at once to avoid a layout shift, and the lesson starts when the
+ * cluster is ready.
  */
 export async function arrive(newcomer: boolean, begun: Promise<void>): Promise<void> {
   const said = new URLSearchParams(location.search)
@@ -38,7 +42,7 @@ export async function arrive(newcomer: boolean, begun: Promise<void>): Promise<v
   }
   const id = said.get("lesson") ?? (newcomer ? firstLesson : undefined)
   if (id !== undefined) {
-    // Who sees a cluster for the first time sees the cluster: what else there is comes when it is wanted.
+    // Show newcomers only the cluster. The other panes open when they are needed.
     if (newcomer) settings.setState({ panelOpen: false, dockOpen: false })
     classroom.setState({ welcomes: newcomer })
     await openLesson(id, begun)
@@ -51,7 +55,7 @@ export async function arrive(newcomer: boolean, begun: Promise<void>): Promise<v
   if (await resumeLesson()) showTab("lesson")
 }
 
-/** Takes from the address what was done: who reloads the page later is somewhere else by then. */
+/** Removes a handled parameter from the URL, so that a later reload does not go back to it. */
 function forget(parameter: string): void {
   const address = new URL(location.href)
   // An exam link must still work after a reload. Starting the exam removes it.
@@ -60,7 +64,7 @@ function forget(parameter: string): void {
   history.replaceState(null, "", address)
 }
 
-/** Puts the lesson away, which stays where it is, and shows all that there is to explore with. */
+/** Closes the lesson, keeping its progress, and opens all panes for free exploration. */
 export function exploreAlone(): void {
   takeTurn()
   classroom.setState({ lesson: undefined, preparing: false, welcomes: false })
@@ -68,7 +72,7 @@ export function exploreAlone(): void {
   focusDiagram()
 }
 
-/** Begins what a newcomer begins with, or goes on with it. */
+/** Starts or resumes the first lesson. */
 export const beGuided = (): Promise<void> => openLesson(firstLesson)
 
 async function openLesson(id: string, begun?: Promise<void>): Promise<void> {

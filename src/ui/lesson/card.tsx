@@ -1,7 +1,7 @@
 import type { LucideIcon } from "lucide-react"
 import type { ComponentProps, MouseEvent, ReactNode } from "react"
 
-/** A step that asks something of its reader; `waits`: it is the one that is to be done now. */
+/** A step that needs the learner to act. `waits` marks the current one. */
 export function Card({
   icon: Icon,
   title,
@@ -27,7 +27,7 @@ export function Card({
   )
 }
 
-/** What grows, by a hint or an answer, must not push its buttons out of sight. */
+/** Keeps a card's buttons in view when a hint or an answer makes it grow. */
 function staysInView(card: HTMLElement | null): (() => void) | undefined {
   if (!card) return undefined
   let height = card.offsetHeight
@@ -45,11 +45,11 @@ function staysInView(card: HTMLElement | null): (() => void) | undefined {
 
 interface Doing extends ComponentProps<"button"> {
   readonly primary?: boolean
-  /** It is gone once it is pressed: the focus must not be lost with it, and goes to the part around it. */
+  /** Whether the button disappears when pressed. Focus then moves to the enclosing section, so that it is not lost. */
   readonly goes?: boolean
 }
 
-/** What is to be done now, or what may be done instead. */
+/** A button for a step's primary or secondary action. */
 export function Act({ primary = false, goes = false, className = "", onClick, ...rest }: Doing) {
   const look = primary
     ? "bg-accent px-3 font-medium text-on-accent hover:brightness-110"

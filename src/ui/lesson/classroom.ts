@@ -3,20 +3,20 @@ import { createStore } from "zustand/vanilla"
 import type { Micros } from "../../base/time.ts"
 import type { Lesson, Problem } from "../../lessons/contract.ts"
 
-/** What the lesson pane shows, besides what is kept of its reader. */
+/** The lesson pane's state, apart from the learner's saved progress. */
 export interface Classroom {
-  /** The lesson that is open, or why it can't be. */
+  /** The open lesson, or the problems that keep it from loading. */
   readonly lesson: Lesson | undefined
   readonly problems: readonly Problem[]
-  /** What the lesson needs is on its way: its texts, its cluster, what runs there. */
+  /** Whether the lesson's files, cluster or workloads are still being set up. */
   readonly preparing: boolean
   /** Counts restarts of a step, which clear the unsaved state of its form. */
   readonly restarts: number
-  /** Somebody was led here who may know it all. */
+  /** Whether the lesson was opened automatically for a newcomer, who is offered a way to skip it. */
   readonly welcomes: boolean
   /** A goal was reached while a small screen showed another tab. */
   readonly hasNews: boolean
-  /** What is watched: the step, since when, and whether it has taken too long. */
+  /** The `run` step being watched: its index, its start time, and whether it has timed out. */
   readonly watched: { readonly step: number; readonly from: Micros; readonly late: boolean } | undefined
 }
 
@@ -34,7 +34,7 @@ export const useClassroom = <T>(select: (state: Classroom) => T): T => useStore(
 
 let turns = 0
 
-/** Makes the lesson that is about to be read the one that is wanted, or none; gives whether it still is. Who is overtaken on the way opens nothing. */
+/** Supersedes any lesson that is still loading. Returns a function that tells whether this load is still the latest. */
 export function takeTurn(): () => boolean {
   const turn = ++turns
   return () => turn === turns

@@ -8,7 +8,7 @@ import { openLesson } from "./teacher.ts"
 import { Blocks, type Values } from "./words.tsx"
 import { lessonsIn, useLibrary } from "../course/library.ts"
 
-/** What is left of a lesson: what it was about, how the guesses were, and how true it was. */
+/** The end of a lesson: its summary, the prediction results, and how faithful the simulation was. */
 export function Debrief({
   lesson,
   debrief,
@@ -52,7 +52,7 @@ export function Debrief({
   )
 }
 
-/** Where to go from here. */
+/** The buttons for the next lesson and for restarting this one. */
 function Ways({ lesson }: { readonly lesson: Lesson }) {
   const t = useText()
   const all = lessonsIn(useLibrary())

@@ -9,7 +9,7 @@ const signs = { right: Check, near: EqualApproximately, wrong: MessageCircleQues
   Record<Verdict, unknown>
 >
 
-/** What happened in this very run, beside what was expected of it. */
+/** Explains what happened in this run, next to the learner's prediction. */
 export function Explanation({
   explain,
   outcome,

@@ -26,7 +26,7 @@ interface Props {
 
 type Goal = PlayView["goals"][number]
 
-/** What the reader is to reach: the clock ticks, reasons come when they are asked for. */
+/** A goal for the learner, with its live status. The reason why it is not met yet is shown on request. */
 export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }: Props) {
   const t = useText()
   const [asked, setAsked] = useState(false)
@@ -106,7 +106,7 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
   )
 }
 
-/** An answer to who asks: the author's reason where there is one. */
+/** Why a goal is not met yet, in the author's words if there are any. */
 function whyNot(t: Text, goal: Goal | undefined): string {
   if (goal === undefined || goal.state === "waiting") return t("lesson>check>early")
   return goal.why === "" ? t("lesson>check>whyUnknown") : t("lesson>check>why", { why: goal.why })
@@ -116,7 +116,7 @@ function whyNot(t: Text, goal: Goal | undefined): string {
 const asPassed = (goal: Goal): Goal =>
   goal.state === "passed" ? goal : { ...goal, state: "passed", within: undefined }
 
-/** How the goal stands: it ticks with the cluster's clock. */
+/** The goal's status, updated with the cluster's clock. */
 function Standing({ goal: { state, openedAt, holdsSince, decidedAt, within, stable } }: { readonly goal: Goal }) {
   const t = useText()
   const now = useWorld((world) => Math.floor(world.now / 1_000_000) * 1_000_000)

@@ -8,14 +8,14 @@ import { useClassroom } from "./classroom.ts"
 import { LessonPane } from "./lesson-pane.tsx"
 import { useLearnt } from "./progress.ts"
 
-/** What is played beside the picture: a scenario, wherever it came from, or lessons. */
+/** The pane next to the diagram. It shows an exam, a scenario from any source, or lessons. */
 export function LearningPane() {
   const here = useKeeping(({ id }) => id)
   const isPlayed = useWorld(({ play }) => play !== undefined)
   const isLesson = useClassroom(
     ({ lesson, preparing, problems }) => lesson !== undefined || preparing || problems.length > 0,
   )
-  // A link may lead to the cluster of somebody else's lesson.
+  // A link may open the cluster of another user's lesson.
   const playsLesson = useWorld(({ play }) => play?.isOfLesson === true)
   const isOfLesson =
     useLearnt(({ journeys }) => Object.values(journeys).some(({ cluster }) => cluster !== "" && cluster === here)) ||

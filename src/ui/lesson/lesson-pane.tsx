@@ -15,7 +15,7 @@ import { CoursePage } from "../course/course-page.tsx"
 import { lessonsIn, useLibrary } from "../course/library.ts"
 import { PaneHeader } from "../course/pane-header.tsx"
 
-/** Lessons: which there are, and the one that is taken. */
+/** The course page, or the open lesson. */
 export function LessonPane() {
   const t = useText()
   const { lesson, problems, preparing, welcomes, restarts } = useClassroom((state) => state)
@@ -37,7 +37,7 @@ export function LessonPane() {
       </header>
       <section
         key={String(isOpen)}
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={lesson?.title ?? t("lesson>title")}
         className="min-h-0 flex-1 scroll-py-3 overflow-y-auto outline-offset-[-2px]"
@@ -54,7 +54,7 @@ export function LessonPane() {
         )}
         {!isOpen && <CoursePage />}
         {lesson && !preparing && (
-          // What a lesson does it does to its own cluster.
+          // A lesson's controls act only on its own cluster.
           <fieldset disabled={isElsewhere} className="min-w-0">
             <LessonView
               key={`${lesson.id} ${journey.attempts} ${restarts}`}
@@ -71,7 +71,7 @@ export function LessonPane() {
   )
 }
 
-/** Nobody has to be led. */
+/** Offers a newcomer to skip the guided lesson. */
 function Leave() {
   const t = useText()
   return (
@@ -84,7 +84,7 @@ function Leave() {
   )
 }
 
-/** How far it is: a thread with a bead for each thing to do. */
+/** A progress bar with one segment for each step that needs an action. */
 function Way({ lesson, journey: { walk } }: { readonly lesson: Lesson; readonly journey: Journey }) {
   const t = useText()
   const beads = lesson.steps.flatMap((step, i) => (waits(step) ? [walk.past[i] !== undefined] : []))
@@ -108,7 +108,7 @@ function Way({ lesson, journey: { walk } }: { readonly lesson: Lesson; readonly 
   )
 }
 
-/** Whoever opens another cluster finds back; where the lesson's is gone, it can be begun again. */
+/** Shown while another cluster is open. It offers to return to the lesson's cluster, or to restart the lesson. */
 function Elsewhere({ lesson, journey: { cluster } }: { readonly lesson: Lesson; readonly journey: Journey }) {
   const t = useText()
   const isKept = useKeeping(({ kept }) => kept.some(({ id }) => id === cluster))
@@ -132,7 +132,7 @@ function Elsewhere({ lesson, journey: { cluster } }: { readonly lesson: Lesson; 
   )
 }
 
-/** What its author has to mend. */
+/** The errors that the lesson's author must fix. */
 function Problems({ problems }: { readonly problems: readonly Problem[] }) {
   const t = useText()
   return (

@@ -21,7 +21,10 @@ import { rewind } from "./teacher.ts"
 import { Watching } from "./watching.tsx"
 import { Blocks, type Values } from "./words.tsx"
 
-/** A lesson as far as it is open: what comes next is there when what waits is done. Of another cluster than its own it has nothing to show. */
+/**
+ * The steps of a lesson up to the current one; the next appear when it is done. In another cluster, nothing is
+ * highlighted.
+ */
 export function LessonView({
   lesson,
   journey,
@@ -43,7 +46,7 @@ export function LessonView({
     if (viewSource.view === "pod" && spotlight?.startsWith("pods/")) settings.setState({ selection: spotlight })
   }, [viewSource, spotlight])
   const from = useRef(partIn(journey.walk))
-  // Whoever comes back goes on where the lesson waits, and so does a focus that is nowhere, as that of a page that has just opened.
+  // Scroll to the current part on return. Also focus it if nothing else has focus, as on a page that has just loaded.
   useEffect(() => {
     const part = text.current?.children[from.current]
     if (!(part instanceof HTMLElement)) return
@@ -68,17 +71,17 @@ export function LessonView({
   )
 }
 
-/** Where the part begins that is open now: after the last step that waited. */
+/** The index where the current part begins: after the last completed or skipped step. */
 const partIn = ({ past }: Journey["walk"]): number => Math.max(0, ...Object.keys(past).map((step) => Number(step) + 1))
 
-/** The picture shows what is read: the spotlight of the part that is open now, or else what the whole lesson is about. */
+/** Highlights the current part's spotlight in the diagram, or else the focus of the whole lesson. */
 function useSpotlight(lesson: Lesson, { walk }: Journey, isElsewhere: boolean): string | undefined {
   const shown = useMemo(() => {
     if (isElsewhere) return dark
     const at = lesson.steps.findLastIndex((step, i) => step.type === "spotlight" && i >= partIn(walk) && i < walk.open)
     const step = lesson.steps[at]
     const values = new Map(Object.entries(walk.values[at] ?? {}))
-    // Who left something out may have nothing to point at.
+    // After a skipped step, the spotlight's target may not exist.
     if (step?.type !== "spotlight" || step.on.some((part) => typeof part === "object" && !values.has(part.value)))
       return { on: lesson.focus, wish: undefined }
     return {
@@ -93,14 +96,14 @@ function useSpotlight(lesson: Lesson, { walk }: Journey, isElsewhere: boolean): 
   return shown.on[0]
 }
 
-/** The steps that have opened last: the first of them comes into view, and takes the focus from the one before. */
+/** Scrolls the first newly opened step into view, and moves focus to it. */
 function useNewest(open: number): { readonly from: number; readonly element: React.RefObject<HTMLElement | null> } {
   const element = useRef<HTMLElement>(null)
   const [seen, setSeen] = useState({ open, from: Infinity })
   if (seen.open !== open) setSeen({ open, from: open > seen.open ? seen.open : Infinity })
   useEffect(() => {
     if (seen.from === Infinity) return
-    // Who writes elsewhere writes on.
+    // Do not take focus from a field outside the lesson.
     if (document.activeElement === document.body || document.activeElement?.closest("[data-lesson]"))
       element.current?.focus({ preventScroll: true })
     element.current?.scrollIntoView({ block: "start", behavior: "smooth" })
@@ -177,7 +180,7 @@ function OneStep({
   }
 }
 
-/** What a part of the picture asks for, beside the words that speak of it: for who does not go there. */
+/** The spotlight's suggested action as a button in the text, as an alternative to the one in the diagram. */
 function Granting() {
   const wish = useWish()
   if (!wish) return null
@@ -196,7 +199,7 @@ function Granting() {
   )
 }
 
-/** A moment to go back to. */
+/** A checkpoint that the learner can rewind to. */
 function Mark({ id }: { readonly id: string }) {
   const t = useText()
   const at = useWorld(({ play }) => play?.marks.find(({ name }) => name === id)?.at)

@@ -12,13 +12,13 @@ interface Props {
   readonly prediction: Predicted
   readonly values: Values
   readonly waits: boolean
-  /** "" where nothing was guessed. */
+  /** "" if there is no answer. */
   readonly guess: string
-  /** Whether what happened is told already: then a guess stays. */
+  /** Whether the outcome has been explained. The answer can then no longer be changed. */
   readonly explained: boolean
 }
 
-/** A question before something happens. What is guessed is kept, and comes back beside what happened. */
+/** A question asked before something happens. The answer is saved, and shown later next to the outcome. */
 export function Prediction({ lesson, step, prediction, values, waits, guess, explained }: Props) {
   const t = useText()
   const [again, setAgain] = useState(false)
@@ -61,7 +61,7 @@ export function Prediction({ lesson, step, prediction, values, waits, guess, exp
   )
 }
 
-/** What was guessed, or what was right, in its words. */
+/** The text of the learner's answer or of the correct one. */
 export function Guess({
   prediction: { choices, unit },
   guess,
@@ -80,7 +80,7 @@ export function Guess({
 }
 
 interface Asking {
-  /** The element that asks. */
+  /** The ID of the element that contains the question. */
   readonly about: string
   readonly prediction: Predicted
   readonly values: Values

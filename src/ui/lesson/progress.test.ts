@@ -24,7 +24,7 @@ test("progress made in another tab is kept", () => {
   expect(JSON.parse(kept.get(key) ?? "")).toMatchObject({ journeys: { there: { doneAt: 1 }, here: { attempts: 1 } } })
 })
 
-test("migration leaves version 1 progress as it was, and a damaged entry costs only itself", () => {
+test("migration leaves version 1 progress unchanged, and drops only a damaged entry", () => {
   const original = JSON.stringify({ version: 1, journeys: { old: untaken, damaged: { walk: 7 } }, recaps: [] })
   store("orrery.progress", original)
   setJourney("here", { attempts: 2 })

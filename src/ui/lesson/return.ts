@@ -1,7 +1,7 @@
 import { settings, showTab } from "../state/settings.ts"
 import { classroom } from "./classroom.ts"
 
-/** The text takes the focus, where its reader is in it; it is fetched when it is first wanted. */
+/** Opens the lesson pane, which loads on demand, and focuses the current step. */
 export function goToLesson(): void {
   showTab("lesson")
   requestAnimationFrame(() =>
@@ -11,7 +11,7 @@ export function goToLesson(): void {
   )
 }
 
-/** Who leaves a field by keys goes back to the lesson that led there; false where none is read. */
+/** Returns focus to the lesson when the user tabs out of a field. False if no lesson is shown. */
 export function returnToLesson(): boolean {
   const isRead = classroom.getState().lesson !== undefined && settings.getState().lessonOpen
   if (isRead) goToLesson()

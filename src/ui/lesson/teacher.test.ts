@@ -26,7 +26,7 @@ vi.mock("../course/site-data.ts", () => ({
   },
 }))
 
-/** What the engine was told, and what it is still reading. */
+/** The requests sent to the engine, and the lesson requests still to be answered. */
 const orders: Order[] = []
 const reading: (() => Promise<void>)[] = []
 let hear: (answer: Answer) => void = () => undefined
@@ -52,7 +52,7 @@ connect({
   close: () => undefined,
 })
 
-/** Answers what is asked for, until the promise is kept. */
+/** Answers pending lesson requests until the promise settles. */
 async function answered<T>(promise: Promise<T>): Promise<T> {
   let isOver = false
   void promise.finally(() => (isOver = true))
@@ -60,7 +60,7 @@ async function answered<T>(promise: Promise<T>): Promise<T> {
   return promise
 }
 
-/** As many names as a cluster may have Pods. */
+/** A long value, like the names of all Pods in a large cluster. */
 const longValue = "web-5d7f ".repeat(1_000)
 
 const toFirstCheck = { open: 3, past: {}, guesses: {}, values: {} }
@@ -75,7 +75,7 @@ beforeEach(() => {
   orders.length = 0
 })
 
-test("a lesson that is closed while it is being read stays closed", async () => {
+test("a lesson that is closed while it is loading stays closed", async () => {
   const opening = openLesson("10-first-minutes")
   await expect.poll(() => reading).toHaveLength(1)
   closeLesson()
@@ -83,7 +83,7 @@ test("a lesson that is closed while it is being read stays closed", async () => 
   expect(classroom.getState()).toMatchObject({ lesson: undefined, preparing: false })
 })
 
-test("a lesson whose stage can't be set does not wait for it", async () => {
+test("a lesson whose setup is refused closes instead of waiting", async () => {
   const opening = answered(openLesson("10-first-minutes", true))
   await expect.poll(() => orders).toContainEqual(expect.objectContaining({ type: "boot" }))
   world.setState(newWorld({ type: "booted" } as Booted), true)
@@ -109,7 +109,7 @@ test("a lesson that resumes in a new cluster keeps the learner's answers", async
   expect(orders).toContainEqual({ type: "play", input: { type: "play/answer", id: "back", answer: "b" } })
 })
 
-test("a lesson whose cluster is open in another tab goes on there, and is not begun anew here", async () => {
+test("a lesson whose cluster is open in another tab is not restarted in this one", async () => {
   keeping.setState({ id: "another", kept: [{ id: "mine" } as Kept] })
   await answered(openLesson("10-first-minutes"))
   expect(world.getState().refused?.message).toContain("open in another tab")
@@ -117,7 +117,7 @@ test("a lesson whose cluster is open in another tab goes on there, and is not be
   expect(orders).toEqual([])
 })
 
-test("a mark that was set in a page's last moment, and not kept, is set again when the lesson goes on", async () => {
+test("a mark that was lost when the page closed is set again when the lesson resumes", async () => {
   setJourney("first-minutes", { walk: { ...toFirstCheck, open: 8, past: { 2: "done", 5: "done" } } })
   await answered(openLesson("10-first-minutes"))
   expect(orders).toEqual([])
@@ -126,7 +126,7 @@ test("a mark that was set in a page's last moment, and not kept, is set again wh
   expect(orders).toEqual([{ type: "play", input: { type: "play/mark", name: "before" } }])
 })
 
-test("a goal is reached whichever view is open, and who missed one has time to think, unless the lesson is put away", async () => {
+test("a goal is evaluated in any view, and failing it pauses the simulation unless the lesson is hidden", async () => {
   await answered(openLesson("10-first-minutes"))
   world.setState({ play: playWith("replaced", "failed") })
   expect(orders).toEqual([{ type: "pace", playing: false, speed: 1 }])
@@ -138,7 +138,7 @@ test("a goal is reached whichever view is open, and who missed one has time to t
   expect(learnt.getState().journeys["first-minutes"]?.walk.past).toEqual({ 2: "done" })
 })
 
-test("whatever a run has to say, progress that is kept can be read again", async () => {
+test("saved progress stays readable even with very long values", async () => {
   await answered(openLesson("10-first-minutes"))
   const { lesson } = classroom.getState()
   const run = lesson?.steps.findIndex(({ type }) => type === "run") ?? -1
@@ -148,7 +148,7 @@ test("whatever a run has to say, progress that is kept can be read again", async
   expect(readProgress(JSON.stringify(learnt.getState()))).toHaveProperty("problems", [])
 })
 
-test("a page that is loaded again goes on with a lesson that is taken for the second time, and not with one that is at its end", async () => {
+test("a reload resumes a repeated lesson, but not a finished one", async () => {
   closeLesson()
   expect(await answered(resumeLesson())).toBe(true)
   expect(classroom.getState().lesson?.id).toBe("first-minutes")
@@ -158,7 +158,7 @@ test("a page that is loaded again goes on with a lesson that is taken for the se
   expect(classroom.getState().preparing).toBe(false)
 })
 
-test("a lesson that is taken up again is said to be on its way, and does not come to who has gone to the others meanwhile", async () => {
+test("a resuming lesson shows as loading, and does not open after the user has left it", async () => {
   closeLesson()
   const resuming = resumeLesson()
   expect(classroom.getState().preparing).toBe(true)

@@ -34,9 +34,9 @@ import { learnt, setJourney, untaken, type Journey } from "./progress.ts"
 import { bundleOf, importedAs, lessonsIn, library, loadLibrary } from "../course/library.ts"
 import type { LessonRead } from "../../protocol/lesson.ts"
 
-/** Who waits for a goal need not wait by the clock. */
+/** The speed for fast-forwarding while waiting for a goal. */
 export const decidingSpeed = 30
-/** So much of the cluster's time a lesson waits for what it wants to show. */
+/** How much simulated time a lesson waits for what it wants to show. */
 export const patience = minutes(30)
 
 async function loadLesson(folder: string): Promise<LessonRead | undefined> {
@@ -46,7 +46,7 @@ async function loadLesson(folder: string): Promise<LessonRead | undefined> {
   return read?.lesson && id !== undefined ? { ...read, lesson: { ...read.lesson, id } } : read
 }
 
-/** Takes a lesson up where it was left, or begins it; `anew`: in any case from its first word, in a new cluster. */
+/** Resumes a lesson or starts it. `restart` always starts from the beginning, in a new cluster. */
 export async function openLesson(folder: string, anew = false): Promise<void> {
   const isWanted = takeTurn()
   keepTeaching()
@@ -60,7 +60,7 @@ export async function openLesson(folder: string, anew = false): Promise<void> {
   classroom.setState({ lesson, problems, preparing: false })
   if (!lesson) return
   const journey = learnt.getState().journeys[lesson.id]
-  // Who reloads the page at once may have lost what the lesson did there: then it begins once more.
+  // A quick reload may have lost the lesson's setup in its cluster. In that case, start again.
   const isLost = journey?.cluster === keeping.getState().id && isUntouched()
   const begun = !anew && !isLost && journey !== undefined && journey.walk.open > 0 ? journey.cluster : undefined
   if (begun !== undefined && (keeping.getState().id === begun || (await openKept(begun)))) {
@@ -68,7 +68,7 @@ export async function openLesson(folder: string, anew = false): Promise<void> {
     return setLostMarks(lesson)
   }
   if (!isWanted()) return
-  // Another tab has it open: to begin anew here would take it from there.
+  // Another tab has its cluster open, and restarting here would take the lesson away from that tab.
   if (keeping.getState().kept.some(({ id }) => id === begun)) refuse({ message: sayText("share>busy") })
   else if (begun !== undefined && !isEmbedded && isHalfDone(lesson)) await resumeInNewCluster(lesson, isWanted)
   else await beginLesson(lesson, isWanted)
@@ -109,13 +109,16 @@ async function resumeInNewCluster(lesson: Lesson, isWanted: () => boolean): Prom
   setLostMarks(lesson)
 }
 
-/** The folder of a lesson; undefined where there is none of that name (any more). */
+/** The folder of a lesson; undefined if no lesson has that ID. */
 async function folderOf(id: string): Promise<string | undefined> {
   await loadLibrary()
   return lessonsIn(library.getState()).findLast((lesson) => lesson.id === id)?.folder
 }
 
-/** Opens a lesson by its name, which never changes, whatever its folder is called; `anew`: from its first word. False where there is none: then those that there are can be seen. */
+/**
+ * Opens a lesson by its ID, which is stable even if its folder is renamed. `restart` starts from the beginning.
+ * If there is no such lesson, shows the course page and returns false.
+ */
 export async function openLessonNamed(id: string, anew = false): Promise<boolean> {
   const isWanted = takeTurn()
   const folder = await folderOf(id)
@@ -125,10 +128,14 @@ export async function openLessonNamed(id: string, anew = false): Promise<boolean
   return folder !== undefined
 }
 
-/** Goes on with the lesson that was being taken in the cluster that is open, for the first time or once more. False where none was. */
+/**
+ * Resumes the unfinished lesson, whether a first or a repeated attempt, that belongs to the open cluster. False if
+ * there is none.
+ */
 export async function resumeLesson(): Promise<boolean> {
   const isWanted = takeTurn()
-  // Which cluster it is shows only when that is open. Whoever may have been in a lesson is not shown the shelf before.
+  // The cluster's ID is known only once it is open. Until then, do not flash the course page at a learner who may be in
+  // a lesson.
   classroom.setState({ preparing: Object.keys(learnt.getState().journeys).length > 0 })
   await pageHasCluster()
   const [id] =
@@ -141,7 +148,7 @@ export async function resumeLesson(): Promise<boolean> {
   return false
 }
 
-/** A lesson by its name, to be read only. */
+/** Loads a lesson by its ID without opening it. */
 export async function lessonOf(id: string): Promise<Lesson | undefined> {
   const folder = await folderOf(id)
   return folder === undefined ? undefined : (await loadLesson(folder))?.lesson
@@ -152,7 +159,7 @@ export function closeLesson(): void {
   classroom.setState({ lesson: undefined, problems: [], preparing: false, watched: undefined })
 }
 
-/** Each time that it is begun it has another cluster, with another course of chance; or the one that is open, where that is like new. */
+/** Starts an attempt with its own seed, in a new cluster or in the open one if that is untouched. */
 async function beginLesson(lesson: Lesson, isWanted: () => boolean): Promise<void> {
   const attempts = (learnt.getState().journeys[lesson.id]?.attempts ?? 0) + 1
   // The side panel would show the previous lesson's manifest, and narrow the diagram.
@@ -173,11 +180,11 @@ async function beginLesson(lesson: Lesson, isWanted: () => boolean): Promise<voi
   const isSet = await stagePlay({ seed: 1, cluster: lesson.cluster, start, opened })
   if (isWanted()) classroom.setState({ preparing: false })
   if (isSet) await obey(lesson, begin(lesson))
-  // Who has opened another cluster meanwhile has left the lesson.
+  // Opening another cluster in the meantime leaves the lesson.
   else if (isWanted()) closeLesson()
 }
 
-/** The reader guesses what will happen. */
+/** Submits the learner's prediction. */
 export function guessAt(lesson: Lesson, step: number, answer: string): void {
   const prediction = lesson.steps[step]
   if (prediction?.type === "predict")
@@ -185,7 +192,7 @@ export function guessAt(lesson: Lesson, step: number, answer: string): void {
   void obey(lesson, guess(lesson, journeyOf(lesson).walk, step, answer))
 }
 
-/** Lets time run up to what a step wants to show; `speed`: so many times as fast as the clock, or as fast as it can. */
+/** Runs until a step's condition is true, at `speed` or else at full speed. */
 export async function watch(lesson: Lesson, step: number, speed?: number): Promise<void> {
   const wanted = lesson.steps[step]
   if (wanted?.type !== "run") return
@@ -195,7 +202,7 @@ export async function watch(lesson: Lesson, step: number, speed?: number): Promi
   const { restarts } = classroom.getState()
   const reached = await until(wanted.until, patience, speed)
   if (classroom.getState().lesson !== lesson || classroom.getState().restarts !== restarts) return
-  // Another cluster was opened: nobody watches any more.
+  // Another cluster was opened, so stop watching.
   if (!reached) return classroom.setState({ watched: undefined })
   if (!reached.holds)
     return classroom.setState({ watched: { step, from, late: world.getState().now - from >= patience } })
@@ -209,7 +216,7 @@ function hideIdleEditor(): void {
   if (settings.getState().panel === "editor" && !draft.getState().task) settings.setState({ panelOpen: false })
 }
 
-/** The reader goes on without it. */
+/** Skips a step. */
 export function leaveOut(lesson: Lesson, step: number): void {
   classroom.setState({ watched: undefined })
   void obey(lesson, leave(lesson, journeyOf(lesson).walk, step, "skipped"))
@@ -245,20 +252,26 @@ export function restartStep(lesson: Lesson): void {
   classroom.setState(({ restarts }) => ({ restarts: restarts + 1, watched: undefined }))
 }
 
-/** Goes back to a marked moment, and stops there. */
+/** Rewinds to a mark, and pauses. */
 export function rewind(mark: string): void {
   const at = world.getState().play?.marks.find(({ name }) => name === mark)?.at
   if (at !== undefined) scrubTo(at)
 }
 
-/** Whether a lesson was taken up again whose last moment may not have been kept, or has come to a new branch that parts before one of its marks. */
+/**
+ * Whether marks may be missing: the lesson was resumed and its last changes may not have been saved, or a new branch
+ * forked before a mark.
+ */
 let marksMayLack = false
 
-/** Marks once more what a lesson has marked and its cluster does not know, as soon as that is where it was left: what is to come may count from there. */
+/**
+ * Sets the lesson's marks that its cluster lacks, once the cluster is back at its saved time. Later steps may measure
+ * from them.
+ */
 function setLostMarks(lesson: Lesson): void {
   const state = world.getState()
   const { play } = state
-  // On its way there it takes no orders, and in the past later marks are not there yet.
+  // A cluster refuses inputs during its replay, and in the past later marks do not exist yet.
   if (
     !marksMayLack ||
     !isHere(lesson) ||
@@ -285,7 +298,7 @@ function setLostMarks(lesson: Lesson): void {
 
 let isTeaching = false
 
-/** From now on goals are reached or missed whenever they are, whichever view is open, and deeds take effect at once. */
+/** Subscribes once, so that goals are evaluated in any view and the learner's actions take effect at once. */
 function keepTeaching(): void {
   if (isTeaching) return
   isTeaching = true
@@ -305,7 +318,7 @@ function keepTeaching(): void {
     if (deed && isRead() && !state.playing && !state.skipping && !draft.getState().task)
       goOnFor(deed, stepThatWaits(lesson))
   })
-  // Where time counts, that which the reader needs to write does not.
+  // In a timed step, pause while the learner edits a file for a command.
   draft.subscribe(({ task }, before) => {
     const { lesson } = classroom.getState()
     if (task !== before.task && lesson && isHere(lesson) && isRead() && isTimed(stepThatWaits(lesson)))
@@ -313,7 +326,10 @@ function keepTeaching(): void {
   })
 }
 
-/** It was the lesson that stopped the clock, to be read or to go back. Where time counts, a mere look gets only the moment that its answer needs. */
+/**
+ * Resumes after an action, since the lesson paused for reading or rewinding. In a timed step, a read-only command gets
+ * only the second that it needs.
+ */
 function goOnFor({ about }: Line, step: Step | undefined): void {
   if (isTimed(step) && /^kubectl (?:get|describe|explain|logs|events|top)\b/.test(String(about["line"] ?? "")))
     void until("false", seconds(1), 1)
@@ -323,10 +339,10 @@ function goOnFor({ about }: Line, step: Step | undefined): void {
 const isTimed = (step: Step | undefined): boolean =>
   step?.type === "check" && world.getState().play?.goals.find(({ name }) => name === step.goal)?.within !== undefined
 
-/** Who has put the lesson away has the clock alone. */
+/** Whether the lesson pane is shown. While it is hidden, the lesson does not control playback. */
 const isRead = (): boolean => settings.getState().lessonOpen
 
-/** What the reader has just done to the cluster. */
+/** The line of the action that the learner has just performed, if any. */
 function deedOfNow({ lines, now }: World, before: World): Line | undefined {
   if (lines === before.lines || before.lines.length === 0) return undefined
   const isOwn = ({ say }: Line): boolean => !say.startsWith("play/")
@@ -338,7 +354,7 @@ function deedOfNow({ lines, now }: World, before: World): Line | undefined {
 
 const stepThatWaits = (lesson: Lesson): Step | undefined => lesson.steps[waiting(lesson, journeyOf(lesson).walk) ?? -1]
 
-/** Looks at the goal that waits, which may have been reached before anybody asked for it. */
+/** Checks the current step's goal, which may have been reached before the step opened. */
 function judge(lesson: Lesson, before: Pick<World, "play">): void {
   const step = waiting(lesson, journeyOf(lesson).walk)
   const wanted = step === undefined ? undefined : lesson.steps[step]
@@ -348,7 +364,7 @@ function judge(lesson: Lesson, before: Pick<World, "play">): void {
   const state = stateIn(world.getState())
   if (state === "failed" && stateIn(before) !== "failed") {
     tell({ type: "check", lesson: lesson.id, goal: wanted.goal, passed: false })
-    // Who missed it has time to think.
+    // Pause after a failure, so that the learner has time to think.
     if (isRead()) pace(false, 1)
   } else if (state === "passed") {
     tell({ type: "check", lesson: lesson.id, goal: wanted.goal, passed: true })
@@ -358,12 +374,12 @@ function judge(lesson: Lesson, before: Pick<World, "play">): void {
   }
 }
 
-/** Whether the cluster that is open is the lesson's. */
+/** Whether the open cluster is the lesson's. */
 const isHere = (lesson: Lesson): boolean => keeping.getState().id === journeyOf(lesson).cluster
 
 const journeyOf = (lesson: Lesson): Journey => learnt.getState().journeys[lesson.id] ?? untaken
 
-/** The reader is somewhere else, and the world does what belongs to it. */
+/** Saves the learner's new position, and applies its effects to the cluster. */
 async function obey(lesson: Lesson, [walk, effects]: Walked): Promise<void> {
   if (Object.keys(walk.past).length > 0) classroom.setState({ welcomes: false })
   const isNewStep = walk.open > journeyOf(lesson).walk.open
@@ -371,7 +387,7 @@ async function obey(lesson: Lesson, [walk, effects]: Walked): Promise<void> {
   const { attempts } = journeyOf(lesson)
   for (const effect of effects) {
     await bringAbout(lesson, effect)
-    // What belongs to a cluster must not come to pass in the next one.
+    // Effects for one cluster must not be applied to the next.
     if (!isHere(lesson) || journeyOf(lesson).attempts !== attempts) return
   }
   if (isAtEnd(lesson, walk)) finish(lesson)
@@ -396,7 +412,7 @@ async function bringAbout(lesson: Lesson, effect: Effect): Promise<void> {
   }
 }
 
-/** What was learnt comes back: what the lesson wants to be kept, and what was guessed wrong. */
+/** Completes a lesson, and schedules reviews of its recap questions and of wrong predictions. */
 function finish(lesson: Lesson): void {
   const { walk, doneAt } = journeyOf(lesson)
   const now = Date.now()

@@ -16,15 +16,15 @@ interface Props {
   readonly run: Extract<Step, { type: "run" }>
   readonly values: Values
   readonly waits: boolean
-  /** How much of the cluster's time it took; undefined where nobody watched. */
+  /** The simulated time that it took; undefined if the step was skipped. */
   readonly lasted: number | undefined
 }
 
-/** Time runs up to what the lesson wants to show. */
+/** A step that runs the simulation until the lesson's condition is true. */
 export function Watching({ lesson, step, run, values, waits, lasted }: Props) {
   const t = useText()
   const watched = useClassroom((state) => (state.watched?.step === step ? state.watched : undefined))
-  // A cluster that is run again to where it was left takes no orders on the way.
+  // A cluster refuses requests while it is being replayed to its saved time.
   const arrives = useKeeping(({ until }) => until !== undefined)
   const skipping = useWorld((state) => state.skipping)
   const running = useWorld(({ playing }) => playing) || skipping
@@ -66,7 +66,7 @@ export function Watching({ lesson, step, run, values, waits, lasted }: Props) {
               <Play size={13} aria-hidden="true" />
               {t("lesson>run>start")}
             </Act>
-            {/* What follows speaks of what happens here: it is left out only where it does not happen. */}
+            {/* The next steps discuss what happens here, so skipping is offered only after a timeout. */}
             {watched?.late ? (
               <Act onClick={() => leaveOut(lesson, step)} data-testid="leave-out">
                 {t("lesson>skip")}
@@ -81,7 +81,7 @@ export function Watching({ lesson, step, run, values, waits, lasted }: Props) {
   )
 }
 
-/** Time need not be watched: it runs as fast as it can. */
+/** Runs the step at full speed instead of watching it. */
 function Ahead({
   lesson,
   step,
@@ -100,7 +100,7 @@ function Ahead({
   )
 }
 
-/** How much time has gone by: shows again once a second of it. `speed` is undefined where it runs as fast as it can. */
+/** The elapsed time, updated once per simulated second. `speed` is undefined at full speed. */
 function Passed({ from, speed = Infinity }: { readonly from: number; readonly speed: number | undefined }) {
   const t = useText()
   const reached = useWorld((state) =>

@@ -15,12 +15,12 @@ import { rewind } from "./teacher.ts"
 import { copyText } from "../platform/clipboard.ts"
 import { Term } from "../glossary/term.tsx"
 
-/** What the run has to say for each expression; what is not known yet is left open. */
+/** This run's value for each expression. Unknown ones are shown as a placeholder. */
 export type Values = ReadonlyMap<string, string>
 
 const unknown = "…"
 
-/** The words of a lesson, with the values of this run in them. */
+/** Renders a lesson's text with this run's values filled in. */
 export function Blocks({ blocks, values }: { readonly blocks: readonly Block[]; readonly values: Values }) {
   return blocks.map((block, i) => <OneBlock key={i} block={block} values={values} />)
 }
@@ -161,10 +161,10 @@ function OneWord({ word, values }: { readonly word: Word; readonly values: Value
   }
 }
 
-/** So many characters fit into a line of the narrowest pane. */
+/** The characters that fit on one line of the narrowest pane. */
 const wordMax = 24
 
-/** A text that breaks at its spaces, and not at the hyphens of a name or a flag. */
+/** Text that wraps at spaces, but not at the hyphens in a name or flag. */
 const Unbroken = ({ text }: { readonly text: string }): ReactNode =>
   text.split(/(\s+)/).map((part, i) =>
     i % 2 === 1 ? (
@@ -197,14 +197,14 @@ function PageLink({ to, children }: { readonly to: string; readonly children: Re
   )
 }
 
-/** Shows one thing besides the picture, which stays as large as it can be: who reads a lesson looks there. */
+/** Opens one pane and closes the other, so that the diagram stays as large as possible. */
 export function showBeside(tab: Tab): void {
   const isBelow = dockTabs.includes(tab)
   settings.setState({ panelOpen: !isBelow, dockOpen: isBelow })
   showTab(tab)
 }
 
-/** A link back in time. */
+/** A link that rewinds to a mark. */
 function Rewind({ mark, children }: { readonly mark: string; readonly children: ReactNode }) {
   const t = useText()
   return (
@@ -221,7 +221,10 @@ function Rewind({ mark, children }: { readonly mark: string; readonly children: 
   )
 }
 
-/** Lines for the terminal can be typed into it, a manifest can be opened in the editor: learners run what they read. A piece of one belongs into what they write, and is copied. */
+/**
+ * A code block with one action: commands are inserted into the terminal, manifests open in the editor, and fragments
+ * are copied.
+ */
 export function Code({
   language,
   text,
@@ -259,7 +262,7 @@ export function Code({
   return (
     <div className="overflow-hidden rounded-card border border-line bg-canvas">
       <pre
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         className={`max-h-67 overflow-auto px-2.5 py-2 leading-[18px] outline-offset-[-2px] ${wraps ? "whitespace-pre-wrap" : ""}`}
       >
@@ -287,6 +290,6 @@ function openInEditor(text: string, file: string | undefined): void {
   if (file === undefined) replaceDraft(text)
   else replaceFile(file, `${text}\n`)
   showBeside("editor")
-  // A finger would be shown a keyboard before it has read a word.
+  // On a touch screen, focusing would open the keyboard over the text.
   if (matchMedia("(pointer: fine)").matches) requestAnimationFrame(() => reveal(1, 1))
 }

@@ -2,7 +2,7 @@ import { useStore } from "zustand"
 import { useText } from "../text.ts"
 import { disconnection } from "./socket-engine.ts"
 
-/** Takes the timeline's place, and says why there is none. */
+/** Replaces the timeline, and explains why there is none. */
 export function LiveStatusBar() {
   const t = useText()
   const isConnected = useStore(disconnection, ({ reason }) => reason === undefined)

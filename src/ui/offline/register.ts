@@ -1,10 +1,10 @@
-/** What it loads must not hold up the first beats. */
+/** The delay before registering, so that its downloads do not slow the cluster's start. */
 const quietMillis = 5_000
 
-/** Has the browser keep the page for when there is no network. While the page is being developed it never does. */
+/** Registers the service worker that makes the page work offline. It does nothing in development. */
 export function keepOffline(): void {
   if (!import.meta.env.PROD || !("serviceWorker" in navigator)) return
-  // Where it is refused, as in a private window, the page is as good as before.
+  // Registration may be refused, as in a private window. The page works without it.
   setTimeout(
     () =>
       void navigator.serviceWorker

@@ -4,17 +4,17 @@ import { serviceWorkerFor } from "../../tools/site.ts"
 
 const scope = "https://example.com/orrery/"
 type Files = Readonly<Record<string, string>>
-/** Here a file's hash is its text. */
+/** A request. In this test, a file's integrity hash is its text. */
 type Asked = { readonly url: string; readonly integrity?: string; readonly method?: string }
 
-/** A browser at one address: what it keeps outlives each service worker. */
+/** A fake browser for one origin. Its caches outlive each service worker. */
 class Browser {
-  /** What the server has; undefined where there is no network. */
+  /** The server's files; undefined while offline. */
   server: Files | undefined
   readonly #kept = new Map<string, Map<string, string>>()
   #fetched: ((event: object) => void) | undefined
 
-  /** Takes over the service worker of a build; false where that can't be put away whole. */
+  /** Installs and activates a build's service worker. False if the build cannot be cached completely. */
   async update(version: string, build: Files): Promise<boolean> {
     const heard = new Map<string, (event: object) => void>()
     const self = {
@@ -50,7 +50,7 @@ class Browser {
     return true
   }
 
-  /** What a page gets that asks for a file. */
+  /** Fetches a file as a page would. */
   get(path: string): Promise<string> {
     return new Promise((answer, fail) =>
       this.#fetched?.({
@@ -93,17 +93,17 @@ const build = (number: number): Files => ({
   [`assets/part-${number}.js`]: `part ${number}`,
 })
 
-test("a page gets the files of one build, whatever is updated meanwhile, with a network and without", async () => {
+test("a page gets the files of one build across updates, online and offline", async () => {
   const browser = new Browser()
   browser.server = build(1)
   expect(await browser.update("1", build(1))).toBe(true)
-  // The new page is there at once, before its service worker is.
+  // The new page is served at once, before its service worker is installed.
   browser.server = build(2)
   expect(await browser.get("index.html")).toBe("page 2")
   expect(await browser.get("assets/part-2.js")).toBe("part 2")
   browser.server = undefined
   expect([await browser.get(""), await browser.get("assets/part-1.js")]).toEqual(["page 1", "part 1"])
-  // A tab that has the old page still gets its parts, which the server has no more.
+  // A tab with the old page still gets its chunks, which the server no longer has.
   browser.server = build(2)
   expect(await browser.update("2", build(2))).toBe(true)
   expect(await browser.get("assets/part-1.js")).toBe("part 1")
@@ -111,7 +111,7 @@ test("a page gets the files of one build, whatever is updated meanwhile, with a 
   expect([await browser.get("index.html"), await browser.get("assets/part-2.js")]).toEqual(["page 2", "part 2"])
 })
 
-test("a build that is half there is not kept", async () => {
+test("an incomplete build is not cached", async () => {
   const browser = new Browser()
   browser.server = build(1)
   await browser.update("1", build(1))

@@ -1,9 +1,11 @@
 /**
- * The service worker: it keeps the whole build, so that the page opens without a network. Built as `sw.js` beside the page, with the list of
- * files before it.
+ * The service worker. It caches the whole build, so that the page opens offline. It is built as `sw.js` next to the
+ * page, prefixed with the list of files.
  *
- * No page ever gets files of two builds. Documents come from the network where there is one, so that an update is there at once, and else
- * from the newest build that was kept whole; all that they name has its own hash in its name, and means the same whichever build kept it.
+ * A page never mixes files of two builds. Documents come from the network if possible, so that updates apply at once,
+ * and otherwise from
+ * the newest fully cached build. Everything they refer to has a content hash in its name, so it is the same in every
+ * build's cache.
  */
 declare const site: {
   readonly version: string
@@ -12,10 +14,10 @@ declare const site: {
 declare const self: ServiceWorkerGlobalScope
 
 const { scope } = self.registration
-/** Other builds may lie on this origin, in other folders. */
+/** Other builds may be served from other folders of this origin. */
 const ours = `orrery ${scope} `
 const here = ours + site.version
-/** A network that says nothing for so long counts as none. */
+/** After this long without a response, the network counts as unavailable. */
 const patienceMillis = 4_000
 
 self.addEventListener("install", (event) => event.waitUntil(keepAll()))
@@ -26,7 +28,7 @@ self.addEventListener("fetch", (event) => {
     event.respondWith(url.startsWith(`${scope}assets/`) ? named(event.request) : newest(event.request))
 })
 
-/** All or nothing: a file that is not the one of this build, as amid an update, ends the attempt. */
+/** Caches all files or none. A file from another build, as during a deployment, fails the attempt. */
 async function keepAll(): Promise<void> {
   const cache = await caches.open(here)
   try {
@@ -40,14 +42,17 @@ async function keepAll(): Promise<void> {
   await self.skipWaiting()
 }
 
-/** A tab that is still open may yet want a part of the build before this one. */
+/** Deletes old caches except the previous build's, whose chunks an open tab may still need. */
 async function forgetOld(): Promise<void> {
   const others = (await caches.keys()).filter((name) => name.startsWith(ours) && name !== here)
   await Promise.all(others.slice(0, -1).map((name) => caches.delete(name)))
   await self.clients.claim()
 }
 
-/** A file is the same for whoever asks, though many servers say that it may vary. */
+/**
+ * Serves a hashed asset from the cache. `Vary` is ignored: many servers send it, but the file is the same for every
+ * request.
+ */
 const named = async (request: Request): Promise<Response> =>
   (await caches.match(request, { ignoreVary: true })) ?? fetch(request)
 

@@ -1,18 +1,18 @@
 import type { LucideIcon } from "lucide-react"
 
-/** One thing that a reader can do here. Menus, buttons, keys, the help and the palette have it from the same place. */
+/** A user action. Menus, buttons, shortcuts, the help and the palette all use this one definition. */
 export interface Action {
-  /** What tests call it: "action-host/crash". */
+  /** Its test ID: "action-host/crash". */
   readonly id: string
   readonly icon: LucideIcon
   readonly name: string
-  /** What comes of it. */
+  /** A description of its effect. */
   readonly hint?: string
   /** Its keyboard shortcut, as displayed. */
   readonly press?: string | undefined
-  /** The line of kubectl that does the same. */
+  /** The equivalent kubectl command. */
   readonly line?: string
-  /** Takes something away that was wanted, so it is asked for twice. */
+  /** Whether it deletes something, and so needs confirmation. */
   readonly destructive?: boolean
   readonly run: () => void
 }

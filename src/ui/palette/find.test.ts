@@ -19,7 +19,7 @@ const node = (name: string): Thing => ({
   actions: () => [action("Crash the machine"), action("Stop kubelet"), action("Delete", `kubectl delete node/${name}`)],
 })
 
-test("without a word the page's own actions are there, with words those that have them all, whatever they are done to", () => {
+test("an empty query lists the page's actions; otherwise, actions on any target that match every word", () => {
   const things = [node("node-1"), node("node-2")]
   expect(names(" ", things)).toEqual(["Play or pause", "Go to the diagram"])
   expect(names("node-2 crash", things)).toEqual(["Crash the machine: node-2"])
@@ -27,11 +27,11 @@ test("without a word the page's own actions are there, with words those that hav
   expect(names("nothing of the kind", things)).toEqual([])
 })
 
-test("what begins with the first word comes first", () => {
+test("ranks names that start with the first word first", () => {
   expect(names("p", [node("pod")]).slice(0, 2)).toEqual(["Play or pause", "Stop kubelet: pod"])
 })
 
-test("of ten thousand things those are looked at that are named, by themselves or by their parts", () => {
+test("among ten thousand targets, builds actions only for those that the query names", () => {
   let made = 0
   const many = Array.from({ length: 10_000 }, (_, i): Thing => ({
     ...node(`node-${i}`),

@@ -1,31 +1,34 @@
 import type { Action } from "./action.ts"
 
-/** An action as the palette lists it: what it is done to, and the key that does the same. */
+/** A palette entry: an action with its target and shortcut. */
 export interface Entry extends Action {
   readonly of?: string
   readonly press?: string | undefined
 }
 
-/** Something to which actions can be done, which are made when it is looked for. */
+/** A target of actions. Its actions are built on demand, during a search. */
 export interface Thing {
   readonly name: string
-  /** Other names by which it is found, those of its processes for one. */
+  /** Other names that match it, such as those of its processes. */
   readonly parts: readonly string[]
   readonly actions: () => readonly Action[]
 }
 
 const shownMax = 60
-/** Of more things than this only those are looked at that are named. */
+/** Above this many targets, only those that the query names are searched. */
 const thingsMax = 500
 
-/** The actions that have every word of a query in their names, those first whose own name begins with it; without one, what can be done to the page. */
+/**
+ * The actions that match every word of a query, starting with those whose name begins with it. An empty query lists the
+ * page's actions.
+ */
 export function find(entries: readonly Entry[], things: readonly Thing[], query: string): readonly Entry[] {
   const words = query
     .toLowerCase()
     .split(/\s+/)
     .filter((word) => word !== "")
   if (words.length === 0) return entries
-  // "pod/web" names web.
+  // "pod/web" matches the name web.
   const parts = words.map((word) => word.slice(word.lastIndexOf("/") + 1)).filter((part) => part !== "")
   const named =
     things.length <= thingsMax

@@ -4,11 +4,11 @@ import { useText } from "../text.ts"
 import { Key } from "../widgets/icon-button.tsx"
 import type { Action } from "./action.ts"
 
-/** A line of a menu. */
+/** The classes of a menu item. */
 export const itemStyle =
   "flex items-center gap-2.5 rounded px-2 py-1 outline-none data-highlighted:bg-hover data-highlighted:outline data-highlighted:outline-2 data-highlighted:outline-transparent forced-colors:data-highlighted:outline-[Highlight]"
 
-/** Things that can be done, each with what comes of it, or its line of kubectl, in small; what destroys is pressed twice. */
+/** Menu items, each with its hint or kubectl command below it. A destructive one must be pressed twice. */
 export const MenuItems = ({ actions }: { readonly actions: readonly Action[] }) =>
   actions.map((action) => <MenuItem key={action.id} action={action} />)
 

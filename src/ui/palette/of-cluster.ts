@@ -9,7 +9,7 @@ import { showSurvey } from "../survey/asked.ts"
 import { askRemoval, type ZoneSeen } from "../topology/removal.ts"
 import type { Action } from "./action.ts"
 
-/** What can be done to a cluster as a whole, in the groups of its menu: what the zones' frames offer, for the keyboard too. */
+/** The actions on the whole cluster, in menu groups. They make the zone frames' actions available from the keyboard. */
 export const actionsOfCluster = (t: Text, zones: readonly ZoneSeen[]): readonly (readonly Action[])[] => [
   isLive
     ? []

@@ -37,7 +37,7 @@ const icons: Readonly<Record<MachineAction["type"], LucideIcon>> = {
   "process/resume": Play,
 }
 
-/** What a machine action is called, and what comes of it. */
+/** Adds names, hints and icons to machine actions. */
 export const machineActions = (t: Text, actions: readonly MachineAction[]): readonly Action[] =>
   actions.map((action) => ({
     id: `action-${action.type}`,
@@ -47,7 +47,7 @@ export const machineActions = (t: Text, actions: readonly MachineAction[]): read
     run: () => act(action),
   }))
 
-/** What can be done to a machine in its present condition. */
+/** The actions available for a machine in its current state. */
 export function actionsOfHost(t: Text, host: HostView): readonly Action[] {
   const { name, role } = host
   return [
@@ -81,11 +81,14 @@ export function actionsOfHost(t: Text, host: HostView): readonly Action[] {
 export const actionsOfProcess = (t: Text, host: HostView, process: ProcessView): readonly Action[] =>
   machineActions(t, processActions(host, process))
 
-/** The parts of a control plane are drawn, and have menus of their own; what else runs on a machine is reached through its menu. */
+/**
+ * Whether a process is drawn with its own menu, as control plane components are. Other processes use their machine's
+ * menu.
+ */
 export const isDrawn = ({ role }: HostView, { contained }: ProcessView): boolean =>
   role === "control-plane" && !contained
 
-/** Tries out what would stop with a part of the control plane. */
+/** The action that tests the impact of a control plane component's failure. */
 export const askWhatStops = (t: Text, part: string): Action => ({
   id: "survey-open",
   icon: ListChecks,

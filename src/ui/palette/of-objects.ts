@@ -30,7 +30,7 @@ const icons: Readonly<Record<ObjectCommand["id"], LucideIcon>> = {
   delete: Trash2,
 }
 
-/** What kubectl can do to an object; "edit" opens the page's editor, all others run their line on the laptop. */
+/** The kubectl actions for an object. "edit" opens the page's editor; all others run their command on the laptop. */
 export const commandActions = (t: Text, object: Commandable): readonly Action[] =>
   commandsOf(object, world.getState().booted?.kinds ?? []).map(({ id, line, destructive }) => ({
     id: `command-${id}`,
@@ -41,7 +41,7 @@ export const commandActions = (t: Text, object: Commandable): readonly Action[] 
     run: () => void (id === "edit" ? editObject(object) : runLine(line)),
   }))
 
-/** What can be done to a Pod or a resource. */
+/** The actions for a Pod or another resource. */
 export const actionsOfObject = (t: Text, view: PodView | ResourceView): readonly Action[] => [
   ...("endpoints" in view && view.endpoints && hasUsers(world.getState().hosts.values())
     ? [

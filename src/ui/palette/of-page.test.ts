@@ -7,7 +7,7 @@ import { actionsOfPage } from "./of-page.ts"
 
 openCatalogue()
 
-test("what the header's buttons do is found by what they are called", () => {
+test("finds the header buttons' actions by name", () => {
   const found = (query: string) => find(actionsOfPage(sayText), [], query)
   expect(found("share").map(({ id }) => id)).toEqual(["page-share"])
   expect(found("theme").map(({ id }) => id)).toEqual(["theme-system", "theme-light", "theme-dark", "page-theme"])

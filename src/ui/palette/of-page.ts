@@ -53,11 +53,11 @@ import type { Action } from "./action.ts"
 export interface PageAction {
   readonly icon: LucideIcon
   readonly does: Message
-  /** As `KeyboardEvent.key` says it, in lower case. */
+  /** The shortcut as in `KeyboardEvent.key`, in lower case. */
   readonly key?: string
-  /** How the key is written, where not as its capital. */
+  /** The shortcut as displayed, if not simply `key` in upper case. */
   readonly shown?: string
-  /** Whether there is anything to do. */
+  /** Whether the action is currently available. */
   readonly isPossible?: () => boolean
   readonly run: () => void
 }
@@ -70,7 +70,7 @@ function openPalette(): void {
   settings.setState({ open: "palette" })
 }
 
-/** What can be done with the page, by buttons, keys and the palette. */
+/** The page's actions, for buttons, shortcuts and the palette. */
 export const pageActions = {
   palette: {
     icon: Command,
@@ -156,14 +156,14 @@ export const offeredActions = Object.entries<PageAction>(pageActions).filter(
   ([id]) => !isLive || liveActions.includes(id),
 )
 
-/** Keys that are heard where they matter: in the diagram. */
+/** The shortcuts that the diagram handles itself. */
 export const diagramKeys = [
   { shown: "← ↑ ↓ →", does: "help>press>move" },
   { shown: "Enter", does: "help>press>open" },
   { shown: "M", does: "help>press>menu" },
 ] as const
 
-/** How the key of an action is written; undefined where it has none. */
+/** An action's shortcut as displayed; undefined if it has none. */
 export const keyOf = ({ key, shown }: PageAction): string | undefined => shown ?? key?.toUpperCase()
 
 /** A page action as an item of a menu or the palette. */
@@ -175,7 +175,7 @@ export const menuAction = (t: Text, id: string, action: PageAction): Action => (
   run: action.run,
 })
 
-/** All of them as far as there is anything to do, and a way to each view and theme. */
+/** The page actions that are currently available, plus one for each tab and theme. */
 export const actionsOfPage = (t: Text): readonly Action[] => [
   ...offeredActions
     .filter(([id, { isPossible }]) => id !== "palette" && (isPossible?.() ?? true))

@@ -3,7 +3,7 @@ import { useText } from "../text.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
 import { keyOf, type PageAction } from "./of-page.ts"
 
-/** A button for what the page can do: sign, words and key are the action's, where nothing else is said. */
+/** An icon button for a page action. Its icon, label and shortcut default to the action's. */
 export function PageButton({
   action,
   ...rest
@@ -12,7 +12,7 @@ export function PageButton({
   return <IconButton icon={action.icon} label={t(action.does)} press={keyOf(action)} onClick={action.run} {...rest} />
 }
 
-/** The same in words, for a view that has nothing to show: the next thing to do. */
+/** A labelled button for a page action, which an empty view offers as the next step. */
 export function PageOffer({ action }: { readonly action: PageAction }) {
   const t = useText()
   return (

@@ -23,7 +23,7 @@ import { actionsOfNode, actionsOfObject } from "./of-objects.ts"
 import { actionsOfPage } from "./of-page.ts"
 import { drillsIn, lessonsIn, loadLibrary, useLibrary } from "../course/library.ts"
 
-/** Everything that can be done here and now, by its name. */
+/** The command palette, which finds every available action by name. */
 export function Palette() {
   const t = useText()
   const [query, setQuery] = useState("")
@@ -31,7 +31,7 @@ export function Palette() {
   const [asked, setAsked] = useState<Entry>()
   const chosen = useRef<Entry>(undefined)
   const texts = useTexts(t)
-  // As they were when they came, so that nothing moves under the hand.
+  // Computed once, so that entries do not move while the user is choosing.
   const isThere = useWorld(({ hosts }) => hosts.size > 0)
   const things = useMemo(() => (isThere ? thingsOf(t) : []), [t, isThere])
   const entries = useMemo(
@@ -66,7 +66,7 @@ export function Palette() {
         <Dialog.Content
           aria-describedby={undefined}
           className="floating appear fixed top-[max(12px,14vh)] left-1/2 z-50 flex max-h-[min(460px,72vh)] w-[min(620px,calc(100vw-24px))] -translate-x-1/2 flex-col overflow-hidden"
-          // What it does may take the focus, which first goes back to where it was.
+          // Run the action after focus has been restored, because the action may move it.
           onCloseAutoFocus={() => requestAnimationFrame(() => chosen.current?.run())}
           data-testid="palette"
         >
@@ -94,7 +94,7 @@ export function Palette() {
           />
           <div
             id="palette-list"
-            // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a select shows no keys and hints
+            // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a select cannot show shortcuts and hints
             role="listbox"
             aria-label={t("palette>title")}
             className="min-h-0 overflow-y-auto p-1.5"
@@ -172,7 +172,7 @@ function Row({
   )
 }
 
-/** Clusters that are kept, lessons, scenarios and examples. */
+/** Entries for saved clusters, lessons, scenarios and examples. */
 function useTexts(t: Text): readonly Entry[] {
   const kept = useKeeping((state) => state.kept)
   const here = useKeeping(({ id }) => id)
@@ -219,7 +219,7 @@ function useTexts(t: Text): readonly Entry[] {
   }, [t, library, kept, here])
 }
 
-/** Machines with what runs on them, and objects. */
+/** The machines, with their processes, and all objects. */
 function thingsOf(t: Text): readonly Thing[] {
   const { hosts, nodes, pods, resources } = world.getState()
   const details = (key: string): Entry => ({

@@ -4,7 +4,10 @@ import type { Action } from "../palette/action.ts"
 import { commandActions } from "../palette/of-objects.ts"
 import { useText } from "../text.ts"
 
-/** What can be done to an object, as buttons. The one under the pointer or in focus shows its line of kubectl; what destroys asks first. */
+/**
+ * An object's actions as buttons. The hovered or focused one shows its kubectl command, and a destructive one asks for
+ * confirmation.
+ */
 export function CommandButtons({ object }: { readonly object: Commandable }) {
   const t = useText()
   const [shown, setShown] = useState<string>()
@@ -67,7 +70,7 @@ function Question({
       <span className="mr-1 min-w-0 text-small break-words">{t("command>sure", { name })}</span>
       <button
         type="button"
-        // oxlint-disable-next-line jsx-a11y/no-autofocus -- it takes the place of the button that was pressed
+        // oxlint-disable-next-line jsx-a11y/no-autofocus -- it replaces the button that had focus
         autoFocus
         className="rounded-card bg-failed px-2 py-1 text-small font-medium text-canvas hover:brightness-110"
         onClick={onDelete}

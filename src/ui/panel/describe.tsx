@@ -4,10 +4,10 @@ import { peek } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 
-/** While it is looked at, it is read again so often; each reading is all of it. */
+/** The refresh interval while the tab is shown. Each refresh reads the whole output. */
 const againMillis = 2_000
 
-/** What kubectl describe prints of an object, as it is now. Reading is outside history: the world does not notice. */
+/** The current output of kubectl describe for an object. It is read without affecting the simulation or its history. */
 export function Describe({ line, name }: { readonly line: string; readonly name: string }) {
   const t = useText()
   const [text, setText] = useState<string>()
@@ -29,7 +29,7 @@ export function Describe({ line, name }: { readonly line: string; readonly name:
         {text === undefined && <RefreshCw size={12} aria-label={t("inspector>reading")} className="animate-spin" />}
       </p>
       <pre
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={t("inspector>describeOf", { name })}
         data-testid="describe"

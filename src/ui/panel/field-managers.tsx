@@ -7,7 +7,7 @@ import { Section } from "./section.tsx"
 /** Lists of at most this many fields start expanded. */
 const shortListMax = 3
 
-/** Who owns which fields of an object, from `metadata.managedFields`. */
+/** The field managers of an object and their fields, from `metadata.managedFields`. */
 export function FieldManagers({ object }: { readonly object: JsonObject }) {
   const t = useText()
   const owners = useMemo(() => ownedFields(object), [object])

@@ -6,7 +6,7 @@ import { watch } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 
-/** What a Pod's containers wrote, one container at a time; it follows the newest until the reader scrolls away. */
+/** A Pod's logs, one container at a time. It follows the newest line until the user scrolls away. */
 export function Logs({ pod, object }: { readonly pod: PodView; readonly object: JsonObject | undefined }) {
   const t = useText()
   const names = [...listAt(object, "spec", "containers"), ...listAt(object, "spec", "initContainers")].map(
@@ -60,7 +60,7 @@ function Tail({ id, name }: { readonly id: string; readonly name: string }) {
   return (
     <pre
       ref={box}
-      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
       tabIndex={0}
       aria-label={t("inspector>logsOf", { name })}
       data-testid="logs"

@@ -20,7 +20,7 @@ import { askCondition } from "../why/ask.ts"
 import { WhyButton } from "../why/why-button.tsx"
 import { YamlView } from "./yaml-view.tsx"
 
-/** A machine, how it really is, and the Node that the cluster keeps for it. */
+/** A machine's real state, and its Node object. */
 export function MachineDetails({ host }: { readonly host: HostView }) {
   const t = useText()
   const node = useWorld(({ nodes }) => [...nodes.values()].find((each) => each.host === host.name))
@@ -272,7 +272,7 @@ function Yaml({ name, wanted }: { readonly name: string; readonly wanted: boolea
   )
 }
 
-/** Each write of the object counts it up: how often it was written shows. */
+/** An object's resourceVersion, which increases with every write. */
 export function revisionOf(object: { readonly [key: string]: unknown }): string {
   const { resourceVersion } = (object["metadata"] ?? {}) as { readonly resourceVersion?: string }
   return resourceVersion ?? ""

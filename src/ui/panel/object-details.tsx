@@ -20,7 +20,7 @@ import { Term } from "../glossary/term.tsx"
 
 type View = "summary" | "describe" | "logs" | "yaml"
 
-/** Any object of the API: how it is, what kubectl says of it, what its containers wrote, and itself. */
+/** The inspector for any API object: its summary, describe output, logs and YAML. */
 export function ObjectDetails({ id }: { readonly id: string }) {
   const t = useText()
   const [view, setView] = useState<View>("summary")
@@ -86,7 +86,7 @@ function Shown({ view, id, pod, resource, object, commandable }: ShownProps): Re
   }
 }
 
-/** What its commands depend on, from the view, or from the object where it has none (Events, Leases). */
+/** The fields that determine an object's commands: from its view or, for Events and Leases, from the object itself. */
 function commandableOf(seen: PodView | ResourceView | undefined, object: JsonObject | undefined): Commandable {
   const spec = object?.["spec"] as { readonly replicas?: number } | undefined
   const kind = seen && "kind" in seen ? seen : undefined

@@ -2,7 +2,7 @@ import { CircleDashed } from "lucide-react"
 import type { ReactNode } from "react"
 import { choose } from "../state/settings.ts"
 
-/** A sentence that sets an object apart: not simulated, a stand-in. */
+/** A note that an object is not simulated or runs a placeholder. */
 export function Remark({ children }: { readonly children: ReactNode }) {
   return (
     <p className="mt-2 flex gap-2 rounded-card border border-dashed border-line-strong px-2.5 py-1.5 text-small text-muted">
@@ -12,7 +12,7 @@ export function Remark({ children }: { readonly children: ReactNode }) {
   )
 }
 
-/** Another object, to go to. */
+/** A link that selects another object. */
 export function ObjectLink({ id, children }: { readonly id: string; readonly children: ReactNode }) {
   return (
     <button

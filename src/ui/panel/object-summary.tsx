@@ -22,13 +22,13 @@ interface Props {
   readonly object: JsonObject | undefined
 }
 
-/** What there is to know about an object at a glance. */
+/** The Summary tab of an object. */
 export function ObjectSummary({ id, pod, resource, object }: Props) {
   const t = useText()
   const seen = pod ?? resource
   return (
     <section
-      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
       tabIndex={0}
       aria-label={t("inspector>summary")}
       className="h-full overflow-y-auto px-4 pt-1 pb-6 outline-offset-[-2px] compact:px-3"
@@ -49,7 +49,7 @@ export function ObjectSummary({ id, pod, resource, object }: Props) {
   )
 }
 
-/** The way that a request of users to a Service went: from its name to a container. */
+/** The path of a recent user request to a Service, from DNS lookup to container. */
 function LastRequest({ service }: { readonly service: ResourceView }) {
   const t = useText()
   const flow = useWorld(({ traffic }) => flowTo(traffic, service))
@@ -61,12 +61,12 @@ function LastRequest({ service }: { readonly service: ResourceView }) {
   )
 }
 
-/** Why it is not as it should be, in Kubernetes' own words: conditions that are false and say more than their reason. */
+/** The conditions that report a problem and have a message, in Kubernetes' own words. */
 function Reasons({ object }: { readonly object: JsonObject }) {
   const complaining = listAt(object, "status", "conditions").filter(
     (condition) => textAt(condition, "message") !== "" && isComplaint(condition),
   )
-  // Of a Pod, Ready and ContainersReady often say the same.
+  // A Pod's Ready and ContainersReady conditions often have the same message.
   const complaints = [...new Map(complaining.map((condition) => [textAt(condition, "message"), condition])).values()]
   if (complaints.length === 0) return null
   return (
@@ -81,7 +81,7 @@ function Reasons({ object }: { readonly object: JsonObject }) {
   )
 }
 
-/** Of most conditions False is the complaint; those that are named for a trouble complain by True. */
+/** The condition types that report a problem when True. All others report one when they are not. */
 const troubles: readonly string[] = ["ReplicaFailure", "DisruptionTarget"]
 const isComplaint = (condition: JsonObject): boolean =>
   (textAt(condition, "status") === "True") === troubles.includes(textAt(condition, "type"))
@@ -134,7 +134,7 @@ function PlainFacts({
 
 const Mono = ({ text }: { readonly text: string }) => <span className="font-mono text-small break-all">{text}</span>
 
-/** A Node is shown with the machine that it is the record of. */
+/** Links to a Node, which is shown together with its machine. */
 function NodeLink({ name }: { readonly name: string }) {
   const host = useWorld(({ nodes }) => nodes.get(name)?.host)
   return <ObjectLink id={host ?? `nodes/${name}`}>{name}</ObjectLink>
@@ -160,7 +160,7 @@ function Labels({ labels }: { readonly labels: Readonly<Record<string, string>> 
   )
 }
 
-/** More than these of one owner or Service nobody reads here: the explorer lists them all. */
+/** The most items listed for one owner or Service. The explorer has the rest. */
 const listedMax = 30
 
 function Kept({ uid }: { readonly uid: string }) {
@@ -249,7 +249,7 @@ function Conditions({ id, object }: { readonly id: string; readonly object: Json
   )
 }
 
-/** Lines of the event list that are about this object, newest first. */
+/** The event lines about this object, newest first. */
 function Told({ id }: { readonly id: string }) {
   const t = useText()
   const all = useWorld(({ lines }) => lines)

@@ -11,7 +11,7 @@ import { ObjectDetails } from "./object-details.tsx"
 import { ProcessDetails } from "./process-details.tsx"
 import { Term } from "../glossary/term.tsx"
 
-/** The details of what is chosen. */
+/** The inspector for the current selection. */
 export function Panel() {
   const selection = useSettings((state) => state.selection)
   const asked = useSettings((state) => state.asked)
@@ -39,7 +39,7 @@ function HostDetails({
   if (!host || (processName !== undefined && !process)) return <Nothing />
   return (
     <section
-      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
       tabIndex={0}
       aria-label={t("panel>title")}
       className="h-full overflow-y-auto px-4 pt-3 pb-6 outline-offset-[-2px] compact:px-3"
@@ -58,7 +58,7 @@ function HostDetails({
   )
 }
 
-/** The Node of a machine that is gone. */
+/** The details of a Node whose machine was removed. */
 function LeftDetails({ name }: { readonly name: string }) {
   const t = useText()
   return (
@@ -73,7 +73,7 @@ function LeftDetails({ name }: { readonly name: string }) {
   )
 }
 
-/** Names what to do next, and does it. */
+/** The empty state, which offers to select the first worker. */
 function Nothing() {
   const t = useText()
   const first = useWorld(({ hosts }) => [...hosts.values()].find(({ role }) => role === "worker")?.name)

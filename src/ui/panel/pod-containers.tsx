@@ -4,7 +4,7 @@ import type { Text } from "../../messages/say.ts"
 import { useText } from "../text.ts"
 import { Section } from "./section.tsx"
 
-/** A Pod's containers: what each runs, and how it is, in the kubelet's words. */
+/** A Pod's containers: each one's image, and its state as the kubelet reports it. */
 export function PodContainers({ object }: { readonly object: JsonObject }) {
   const t = useText()
   const containers = [

@@ -12,7 +12,7 @@ import { revisionOf } from "./machine-details.tsx"
 import { Facts, Section } from "./section.tsx"
 import { YamlView } from "./yaml-view.tsx"
 
-/** A process of a machine, such as a part of the control plane, and the Lease by which it leads. */
+/** The details of a process, such as a control plane component, and its leader election Lease. */
 export function ProcessDetails({ host, process }: { readonly host: HostView; readonly process: ProcessView }) {
   const t = useText()
   const lease = useWorld(({ objects }) => (process.lease === undefined ? undefined : objects.get(process.lease)))

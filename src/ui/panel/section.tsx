@@ -1,6 +1,6 @@
 import type { ReactNode } from "react"
 
-/** A headed part of the details. */
+/** A section of the inspector, with a heading. */
 export function Section({
   title,
   aside,

@@ -4,7 +4,7 @@ import type { Commandable } from "../commands.ts"
 import { revisionOf } from "./machine-details.tsx"
 import { YamlView } from "./yaml-view.tsx"
 
-/** An object itself, to read; "Edit" above opens it in the editor. */
+/** An object's YAML, read-only. The Edit button above opens it in the editor. */
 export function YamlPart({
   object,
   commandable: { kind, name },

@@ -14,7 +14,7 @@ const looks: Readonly<Record<Token["type"], string>> = {
   mark: "text-muted",
 }
 
-/** An object to read: YAML with quiet colours. */
+/** Read-only YAML with subtle highlighting. */
 export const YamlView = memo(function YamlView({
   object,
   name,

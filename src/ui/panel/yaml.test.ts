@@ -4,7 +4,7 @@ import { expect, test } from "vitest"
 import type { Json } from "../../base/json.ts"
 import { yamlText } from "./yaml.ts"
 
-test("an object is laid out as kubectl does", () => {
+test("formats an object like kubectl", () => {
   const text = yamlText({
     kind: "Node",
     metadata: { name: "node-1", labels: { a: "true", "b/c": "" } },
@@ -95,7 +95,7 @@ const { json } = fc.letrec<{ json: Json }>((tie) => ({
   ) as fc.Arbitrary<Json>,
 }))
 
-test("whatever is printed reads back as the same", () => {
+test("any printed value parses back to the same value", () => {
   fc.assert(
     fc.property(json, (value) => {
       expect(load(yamlText(value), { schema: CORE_SCHEMA })).toEqual(value)

@@ -1,12 +1,15 @@
 import { isObject, type Json } from "../../base/json.ts"
 
-/** A piece of a line, and what it is, for its colour. */
+/** A part of a line, with the type that determines its colour. */
 export interface Token {
   readonly type: "key" | "text" | "number" | "word" | "mark"
   readonly text: string
 }
 
-/** An object as YAML in kubectl's layout: two spaces, lists under their key, one token list a line. */
+/**
+ * Formats a value as YAML in kubectl's layout (two-space indents, lists flush with their key), with one token list per
+ * line.
+ */
 export function yamlLines(value: Json): readonly (readonly Token[])[] {
   if (isCompound(value)) return isObject(value) ? mapping(value, "") : sequence(value as readonly Json[], "")
   return [[scalar(value)]]
@@ -43,7 +46,7 @@ function sequence(items: readonly Json[], indent: string): (readonly Token[])[] 
     const [first = [], ...rest] = isObject(item)
       ? mapping(item, `${indent}  `)
       : sequence(item as readonly Json[], `${indent}  `)
-    // The item's first line begins with its indentation; its dash stands there instead.
+    // The dash replaces the indentation of the item's first line.
     return [[mark(indent), mark("- "), ...first.slice(1)], ...rest]
   })
 }
@@ -55,11 +58,11 @@ function scalar(value: Json): Token {
   return isObject(value) ? mark("{}") : { type: "word", text: JSON.stringify(value) }
 }
 
-/** Texts of several lines are shown as such, where YAML reads them back the same. */
+/** Whether a multi-line string survives a round trip as a block scalar. */
 const isBlock = (value: string): boolean =>
   /^\S.*\n./.test(value) && !unprintable.test(value.replaceAll("\n", "")) && !/ \n| $|\n\n$/.test(value)
 
-/** Control characters, and others that YAML wants escaped. */
+/** Control characters, and others that YAML requires to be escaped. */
 const unprintable = /[\p{Cc}\p{Cs}\u00a0\u2028\u2029\ufeff]/u
 
 const blockLines = (value: string, indent: string): Token[][] =>
@@ -68,7 +71,7 @@ const blockLines = (value: string, indent: string): Token[][] =>
     .split("\n")
     .map((line) => (line === "" ? [] : [mark(indent), { type: "text", text: line }]))
 
-/** Words that YAML 1.1 or 1.2 would read as something else than text. */
+/** Words that YAML 1.1 or 1.2 would not parse as strings. */
 const reserved = /^(y|n|yes|no|on|off|true|false|null|~|[-+]?(\.inf|\.nan)|=|<<)$/i
 const looksLikeNumber = /^[-+.]?\d[\d_.,:eExXoOa-fA-F+-]*$/
 const looksLikeDate = /^\d{4}-\d/

@@ -9,10 +9,12 @@ interface ManifestTest {
   readonly answer: ManifestTestAnswer | undefined
 }
 
-/** The last test. Its report stays until the manifest changes, so that it can be reopened after a look at a failure. */
+/**
+ * The last test. Its report stays until the manifest changes, so that it can be reopened after inspecting a failure.
+ */
 export const manifestTest = createStore<ManifestTest>()(() => ({ manifest: undefined, answer: undefined }))
 
-/** Tests a manifest in a worker of its own, unless it has been tested. Returns how to cancel. */
+/** Tests a manifest in its own worker, unless it has already been tested. Returns a function that cancels the test. */
 export function startTest(manifest: string): () => void {
   const last = manifestTest.getState()
   if (last.manifest === manifest && last.answer?.type === "result") return () => {}

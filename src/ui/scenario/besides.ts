@@ -7,7 +7,7 @@ import { playbook, titleIn } from "./playbook.ts"
 /** Scenarios written for the first release may name this manifest without supplying it. */
 const fallback: Files = { "shop.yaml": shop }
 
-/** The files that a scenario in the editor may name. */
+/** The files that a scenario in the editor may refer to. */
 export const besides = (): Files => ({ ...fallback, ...playbook.getState().besides })
 
 /** Reads a scenario with its own files. If it needs the built-in manifest, the scenario pane says so. */

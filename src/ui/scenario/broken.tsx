@@ -3,7 +3,7 @@ import { Act, Acts } from "../lesson/card.tsx"
 import type { Playbook } from "./playbook.ts"
 import { edit } from "./stage-manager.ts"
 
-/** What the author of a file has to mend, by line and field. */
+/** The errors in a scenario file, by line and field. */
 export function Broken({ file, text, problems }: NonNullable<Playbook["broken"]>) {
   const t = useText()
   return (

@@ -10,7 +10,7 @@ import { strike } from "./stage-manager.ts"
 
 const field = "w-full min-w-0 rounded-card border border-line-strong bg-canvas px-2 py-1 text-text"
 
-/** A fault by its published fields, at what is there to be hit. */
+/** A form for injecting a fault, built from its published settings and the available targets. */
 export function FaultForm({ faults }: { readonly faults: readonly FaultFacts[] }) {
   const t = useText()
   const [kind, setKind] = useState(faults[0]?.kind)
@@ -81,7 +81,7 @@ const Labelled = ({ label, children }: { readonly label: string; readonly childr
 const settingOf = ({ type }: JsonObject, text: string): Json =>
   type === "array" ? [text] : type === "integer" ? Number(text) : text
 
-/** The fields that a scenario would have for it. */
+/** Converts the form to a fault as a scenario would declare it. */
 function faultOf({ kind, hits, settings }: FaultFacts, chosen: readonly string[], form: FormData): JsonObject {
   const said = (name: string): string => {
     const value = form.get(name)
@@ -101,10 +101,10 @@ function faultOf({ kind, hits, settings }: FaultFacts, chosen: readonly string[]
   }
 }
 
-/** What is there that it could hit. */
+/** The targets that a fault can be applied to. */
 function Targets({ facts }: { readonly facts: FaultFacts }) {
   const t = useText()
-  // One text, so that it shows again only when there is something else to choose.
+  // Select a single string, so that this re-renders only when the targets change.
   const all = useWorld((state) => targetsOf(facts, state).join("\n"))
   if (facts.hits === "nothing") return null
   const targets = all === "" ? [] : all.split("\n")
@@ -128,7 +128,7 @@ function Targets({ facts }: { readonly facts: FaultFacts }) {
   )
 }
 
-/** Machines or zones, images, or "default app=web": the labels by which somebody keeps Pods. */
+/** The possible targets: machines, zones, images, or Pod selectors such as "default app=web". */
 function targetsOf(
   { kind, hits, roles }: FaultFacts,
   { hosts, pods }: Pick<World, "hosts" | "pods">,
@@ -144,11 +144,11 @@ function targetsOf(
   return [...new Set(found)].filter((each) => each !== "").toSorted()
 }
 
-/** A template's hash names one version of it alone. */
+/** Hash labels are skipped, because they select only one revision of a template. */
 const selectorsOf = (labels: Readonly<Record<string, string>>): readonly string[] =>
   Object.entries(labels).flatMap(([name, value]) => (name.endsWith("-hash") ? [] : [`${name}=${value}`]))
 
-/** One of its settings, by its schema. */
+/** An input for one setting, chosen by its schema. */
 function Setting({ name, schema }: { readonly name: string; readonly schema: JsonObject }) {
   const t = useText()
   const machines = useWorld(({ hosts }) =>

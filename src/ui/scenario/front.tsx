@@ -7,7 +7,7 @@ import { playbook, usePlaybook, type Written } from "./playbook.ts"
 import { decidingSpeed, edit, newSeed, play } from "./stage-manager.ts"
 import { TextWithCode } from "./text-with-code.tsx"
 
-/** What a scenario is about, and how it is to be played. */
+/** A scenario's introduction, with its run options. */
 export function Front({ written: { scenario, text } }: { readonly written: Written }) {
   const t = useText()
   const [seed, setSeed] = useState(scenario.seed)
@@ -63,7 +63,7 @@ export function Front({ written: { scenario, text } }: { readonly written: Writt
 
 const seedMax = 2 ** 31 - 1
 
-/** What whoever plays it may choose. */
+/** The run options: the seed, and whether to hide the scenario's actions. */
 export function Choices({ seed, onSeed }: { readonly seed: number; readonly onSeed: (seed: number) => void }) {
   const t = useText()
   const hides = usePlaybook((state) => state.hides)
@@ -101,5 +101,5 @@ export function Choices({ seed, onSeed }: { readonly seed: number; readonly onSe
   )
 }
 
-/** Names of goals are words with hyphens between them. */
+/** Turns a hyphenated goal name into a title. */
 export const titleOf = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1).replaceAll("-", " ")

@@ -14,7 +14,7 @@ type Goal = PlayView["goals"][number]
 const signs = { waiting: CircleDashed, open: Circle, passed: CircleCheck, failed: CircleX } as const
 const colours = { waiting: "text-muted", open: "text-muted", passed: "text-ready", failed: "text-failed" } as const
 
-/** What has to hold, and how it stands: it ticks with the cluster's clock. An expression may name the cause, and is kept as secret as that. */
+/** The goals and their live status. An expression may reveal the cause, so it is hidden as long as the cause is. */
 export const Goals = ({ play: { goals, hides, description } }: { readonly play: PlayView }) => (
   <ul className="grid gap-3">
     {goals.map((goal) => (

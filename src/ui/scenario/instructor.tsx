@@ -11,7 +11,7 @@ import { FaultForm } from "./fault-form.tsx"
 import { playbook, usePlaybook } from "./playbook.ts"
 import { decidingSpeed, direct, edit, recover, rehearse, writeDown } from "./stage-manager.ts"
 
-/** For who pulls the strings: faults by hand, and what happened as a scenario. */
+/** The instructor tools: injecting faults manually, and exporting the session as a scenario. */
 export function Instructor({ play }: { readonly play: PlayView | undefined }) {
   const t = useText()
   const directs = usePlaybook((state) => state.directs)
@@ -54,7 +54,7 @@ export function Instructor({ play }: { readonly play: PlayView | undefined }) {
   )
 }
 
-/** Faults that go on until their time is over, or somebody ends them. */
+/** The active faults, which last until they expire or the user ends them. */
 function UnderWay({ play: { cues, hides } }: { readonly play: PlayView }) {
   const t = useText()
   const kinds = usePlaybook(({ faults }) => faults)
@@ -83,7 +83,7 @@ function UnderWay({ play: { cues, hides } }: { readonly play: PlayView }) {
   )
 }
 
-/** What happened can be played again, by others too. */
+/** Exports the session as a scenario that others can run. */
 function Writing() {
   const t = useText()
   const [left, setLeft] = useState(0)

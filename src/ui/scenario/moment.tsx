@@ -4,7 +4,7 @@ import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
 import { scrubTo } from "../timeline/scrub.ts"
 
-/** A time of day that leads there. */
+/** A time of day that seeks there when clicked. */
 export function Moment({ at }: { readonly at: Micros }) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)

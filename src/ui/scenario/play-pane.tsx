@@ -17,7 +17,7 @@ import { TaskList } from "./task-list.tsx"
 import { TextWithCode } from "./text-with-code.tsx"
 import { Verdict } from "./verdict.tsx"
 
-/** The play that goes on: what its audience is told, what has to hold, what helps, and what was behind it. */
+/** A running scenario: its messages, goals, hints and causes. */
 export function PlayPane({ play }: { readonly play: PlayView }) {
   const t = useText()
   const { description, status, said, goals, focus, taskList } = play
@@ -78,7 +78,7 @@ const Part = ({ title, children }: { readonly title: string; readonly children: 
   </section>
 )
 
-/** How long it has been going on, and how to go on. */
+/** The elapsed time, and buttons to resume or fast-forward. */
 function Clock({ play: { goals, begunAt, startedAt = begunAt } }: { readonly play: PlayView }) {
   const t = useText()
   const running = useWorld(({ playing, skipping }) => playing || skipping)
@@ -109,7 +109,7 @@ function Clock({ play: { goals, begunAt, startedAt = begunAt } }: { readonly pla
   )
 }
 
-/** Those that may be taken now, and what was taken. */
+/** The hints that are available now, and those already taken. */
 export function Hints({ play: { hints } }: { readonly play: PlayView }) {
   const t = useText()
   if (hints.length === 0) return null
@@ -133,7 +133,7 @@ export function Hints({ play: { hints } }: { readonly play: PlayView }) {
   )
 }
 
-/** What it did, as far as that is told. */
+/** The scenario's faults and commands, as far as they are revealed. */
 export function Causes({ play: { cues, hides, endedAt } }: { readonly play: PlayView }) {
   const t = useText()
   const lines = useWorld((state) => state.lines)

@@ -7,41 +7,41 @@ import type { DrillTitle } from "../../lessons/contract.ts"
 
 export type Scenario = NonNullable<ScenarioRead["scenario"]>
 
-/** What its readers call it. */
+/** A scenario's display title. */
 export const titleIn = ({ script }: Pick<Scenario, "script">): string => text(script["title"])
 
-/** A scenario with the text that it was read from. */
+/** A scenario with its source text. */
 export interface Written {
   readonly scenario: Scenario
   readonly text: string
 }
 
-/** What the page has to say of scenarios besides the play that goes on, which the engine tells. */
+/** The page's state for scenarios. The run itself comes from the engine. */
 export interface Playbook {
   /** The drill that was opened last. */
   readonly drill: DrillTitle | undefined
   /** The title of the scenario read last, if it fell back on the built-in shop.yaml. */
   readonly usesBuiltinShop: string | undefined
-  /** The one that may be played next. */
+  /** The scenario whose introduction is shown, ready to run. */
   readonly chosen: Written | undefined
-  /** Why a file can't be played: its name, its text, and what is wrong there. */
+  /** A file that cannot be run: its name, its text and its errors. */
   readonly broken:
     | { readonly file: string; readonly text: string; readonly problems: ScenarioRead["problems"] }
     | undefined
   /** Manifests that were opened with a scenario, by their names. */
   readonly besides: Readonly<Record<string, string>>
-  /** What was played last; undefined after the page was loaded again. */
+  /** The scenario that was run last; undefined after a reload. */
   readonly staged: Staged | undefined
-  /** Whether somebody pulls the strings by hand, and what can be pulled. */
+  /** Whether the instructor tools are open, and the faults that they offer. */
   readonly directs: boolean
   readonly faults: readonly FaultFacts[]
-  /** Its cluster and its stage are on their way. */
+  /** Whether its cluster and setup are still being prepared. */
   readonly preparing: boolean
-  /** Whether what it does is hidden until it is over. */
+  /** Whether to hide the scenario's actions until it ends. */
   readonly hides: boolean
-  /** How far the play has got on a branch: who looks back still knows how it ended. */
+  /** The furthest state of the run on a branch, so that its outcome stays visible after a rewind. */
   readonly latest: { readonly branch: number; readonly play: PlayView } | undefined
-  /** The cluster whose play nobody looks at. */
+  /** The ID of the cluster whose scenario pane the user has left. */
   readonly left: string
 }
 

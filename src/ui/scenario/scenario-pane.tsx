@@ -13,7 +13,10 @@ import { leave, watchPlay } from "./stage-manager.ts"
 import { drillsIn, loadLibrary, useLibrary } from "../course/library.ts"
 import { PaneHeader } from "../course/pane-header.tsx"
 
-/** A scenario beside the picture: what it is about, or the play that goes on. `isOfLesson`: what is played is a lesson's own affair, and only the strings can be pulled. */
+/**
+ * The scenario pane: an introduction, or the run in progress. With `isOfLesson` the run belongs to a lesson, and only
+ * the instructor tools are shown.
+ */
 export function ScenarioPane({ isOfLesson }: { readonly isOfLesson: boolean }) {
   const t = useText()
   const { chosen, broken, preparing, staged, drill, usesBuiltinShop } = usePlaybook((state) => state)
@@ -38,7 +41,7 @@ export function ScenarioPane({ isOfLesson }: { readonly isOfLesson: boolean }) {
         <PaneHeader title={title} exit={{ label: t("lesson>all"), run: leave }} item={item} />
       </header>
       <section
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={title}
         className="min-h-0 flex-1 overflow-y-auto px-4 pt-3 pb-10 text-[13.5px] leading-[21px] outline-offset-[-2px]"
@@ -69,7 +72,7 @@ export function ScenarioPane({ isOfLesson }: { readonly isOfLesson: boolean }) {
   )
 }
 
-/** Who looks back still sees how it ended. */
+/** The run to show. After a rewind this is its latest state, so that the outcome stays visible. */
 function useShownPlay() {
   const play = useWorld((state) => state.play)
   const isPast = useWorld(inHistory)

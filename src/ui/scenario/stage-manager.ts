@@ -19,7 +19,7 @@ import type { DrillTitle, Files } from "../../lessons/contract.ts"
 import { bundleOf, drillsIn, library, loadLibrary, reportIfUnknown } from "../course/library.ts"
 import { takeTurn } from "../lesson/classroom.ts"
 
-/** Who only wants to know how it ends need not wait by the clock. */
+/** The speed for running a scenario to its end. */
 export const decidingSpeed = 100
 
 /** A seed for another variation of a drill, short enough to read out. */
@@ -63,7 +63,7 @@ export async function chooseNamed(name: string): Promise<void> {
   else reportIfUnknown(name)
 }
 
-/** Plays a scenario in a cluster of its own; another seed is another course of chance. */
+/** Runs a scenario in its own cluster. `runSeed` varies its random choices. */
 export const play = ({ name, topology, script, seed }: Scenario, chance = seed, speed = 1): Promise<void> =>
   stage({ name, cluster: topology as unknown as JsonObject, script, seed: chance }, speed)
 
@@ -86,26 +86,26 @@ async function playIfValid(read: Written | undefined): Promise<boolean> {
   return read !== undefined
 }
 
-/** The play that is shown once more, from its beginning. */
+/** Runs the current scenario again from the start. */
 export async function playAgain(seed?: number): Promise<void> {
-  // A page that was loaded again, or opened by a link, finds it in the recording.
+  // After a reload, or when opened from a link, the scenario comes from the recording.
   const last = playbook.getState().staged ?? (await writeDown())?.staged
   if (last) await stage({ ...last, seed: seed ?? last.seed })
 }
 
-/** What has happened in this cluster, as a scenario. */
+/** Exports this cluster's session as a scenario. */
 export async function writeDown(): Promise<ScenarioWritten | undefined> {
   const what = await saved()
   return what && writeScenario(what, world.getState().play?.startedAt)
 }
 
-/** All that has happened so far once more, and fast. */
+/** Replays the session so far as a scenario, at high speed. */
 export async function rehearse(): Promise<void> {
   const read = await readScenario((await writeDown())?.text ?? "", besides())
   if (read?.scenario) await play(read.scenario, undefined, decidingSpeed)
 }
 
-/** Somebody pulls the strings by hand, in what is played or in a cluster that nothing is played in. */
+/** Opens the instructor tools, with or without a running scenario. */
 export async function direct(): Promise<void> {
   showTab("lesson")
   playbook.setState({ directs: true, chosen: undefined, broken: undefined, left: "" })
@@ -113,7 +113,7 @@ export async function direct(): Promise<void> {
   playbook.setState({ faults })
 }
 
-/** Lets something go wrong. */
+/** Injects a fault, and starts an empty scenario first if none is running. */
 export function strike(fault: JsonObject): void {
   if (!world.getState().play) tellPlay({ type: "play/start", script: { title: sayText("scenario>direct>untitled") } })
   tellPlay({ type: "play/fault", fault })
@@ -144,13 +144,13 @@ async function stage(staged: Staged, speed = 1, student?: string): Promise<void>
   if (isPlayed && speed !== 1) pace(true, speed)
 }
 
-/** Opens a scenario's text where it can be changed. */
+/** Opens a scenario's text in the editor. */
 export function edit(text: string): void {
   replaceDraft(text)
   showTab("editor")
 }
 
-/** Back to all lessons and scenarios; what is played goes on. */
+/** Returns to the course page. The scenario keeps running. */
 export const leave = (): void =>
   playbook.setState({ chosen: undefined, broken: undefined, directs: false, left: keeping.getState().id })
 
@@ -159,7 +159,10 @@ export const takeHint = (hint: number): void => tellPlay({ type: "play/hint", hi
 
 let isWatched = false
 
-/** From now on keeps how far the play has got, tells the page around, and stops time when it is over: who reads the verdict misses nothing. */
+/**
+ * Subscribes once to track the run's progress, report it to the host page, and pause when it ends so that the user can
+ * read the verdict.
+ */
 export function watchPlay(): void {
   if (isWatched) return
   isWatched = true
@@ -169,7 +172,7 @@ export function watchPlay(): void {
     const was = before.play?.begunAt === now.begunAt ? before.play : undefined
     playbook.setState({ latest: { branch, play: now } })
     if (was) tellOf(now, was)
-    // Opening a link replays a run that may be somebody else's.
+    // Opening a link replays a run that may be another user's.
     if (was && was.status !== now.status && keeping.getState().until === undefined) void recordResult(now)
     // After a timed exam the cluster keeps running, so that the model solutions can be tried.
     if (was && now.endedAt !== undefined && was.endedAt === undefined)

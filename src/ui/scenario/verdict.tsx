@@ -9,7 +9,7 @@ import { scrubTo } from "../timeline/scrub.ts"
 import { Choices, titleOf } from "./front.tsx"
 import { newSeed, playAgain } from "./stage-manager.ts"
 
-/** How it ended, and how to play it once more. */
+/** A run's outcome, and the options for running it again. */
 export function Verdict({
   play: { status, why, goals, points, pointsMax, startedAt, endedAt },
 }: {
@@ -19,7 +19,7 @@ export function Verdict({
   const isPast = useWorld(inHistory)
   const [seed, setSeed] = useState(1)
   const failed = goals.find(({ name }) => name === why)
-  // Where nothing had to hold nobody has made it.
+  // A scenario without goals just ends; it is not passed.
   const how =
     status === "setting" || status === "playing" || (goals.length === 0 && status === "passed") ? "ended" : status
   const Sign = how === "passed" ? CircleCheck : how === "ended" ? Flag : CircleX

@@ -1,9 +1,6 @@
 import type { ClusterNews } from "../../protocol/embed.ts"
 
-/**
- * What a page around this one may want to know: lessons and scenarios tell it here, whether or not anybody listens. Only an embed hands
- * it on.
- */
+/** Listeners for the events that lessons and scenarios emit for a host page. Only an embed forwards them. */
 const listeners = new Set<(news: ClusterNews) => void>()
 
 export function tell(news: ClusterNews): void {

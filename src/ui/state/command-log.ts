@@ -4,26 +4,26 @@ import { run } from "../engine/connection.ts"
 import type { Finished } from "../engine/runs.ts"
 import { world, worldOpens } from "../engine/world.ts"
 
-/** A line of kubectl that ran on the laptop, and what came of it. */
+/** A kubectl command that ran on the laptop, and its result. */
 export interface LoggedCommand {
   readonly id: number
   readonly line: string
-  /** Of a text that it was given on its standard input. */
+  /** The number of lines passed on standard input. */
   readonly stdinLines: number
-  /** Undefined while it is at work. */
+  /** Undefined while it is running. */
   readonly finished: Finished | undefined
 }
 
 const commandsMax = 200
 
-/** Every command of this page, oldest first. */
+/** The commands that the UI has run, oldest first. */
 const log = createStore<{ readonly commands: readonly LoggedCommand[] }>()(() => ({ commands: [] }))
 
 export const useCommands = (): readonly LoggedCommand[] => useStore(log, ({ commands }) => commands)
 
 let count = 0
 
-/** Runs a line on the laptop, follows what comes of it, and keeps what it prints. Undefined where its world ended before it did. */
+/** Runs a command on the laptop, follows its effects and logs its output. Undefined if the world closes first. */
 export async function runLine(line: string, stdin?: string): Promise<Finished | undefined> {
   const id = ++count
   const stdinLines = stdin === undefined ? 0 : stdin.replace(/\n$/, "").split("\n").length
@@ -40,7 +40,7 @@ export async function runLine(line: string, stdin?: string): Promise<Finished | 
   return finished
 }
 
-// Another world's laptop has run nothing.
+// A new world starts with an empty command log.
 world.subscribe((state, before) => {
   if (state.booted !== before.booted && before.booted) log.setState({ commands: [] })
 })

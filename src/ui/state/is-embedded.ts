@@ -1,2 +1,2 @@
-/** Whether this page is shown within somebody else's: its document says so. */
+/** Whether this page is an embed, as marked on its document. */
 export const isEmbedded = typeof document !== "undefined" && "embedded" in document.documentElement.dataset

@@ -12,4 +12,4 @@ test.each([
     "ingresses.networking.k8s.io/shop/door",
     { type: "object", plural: "ingresses.networking.k8s.io", namespace: "shop", name: "door" },
   ],
-])("the key %s is told apart", (key, subject) => expect(subjectOf(key, hosts)).toMatchObject(subject))
+])("parses the key %s", (key, subject) => expect(subjectOf(key, hosts)).toMatchObject(subject))

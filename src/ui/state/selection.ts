@@ -1,4 +1,4 @@
-/** What the page's one selection is about: a machine, a process on one, or an object of the API. */
+/** What is selected: a machine, a process on one, or an API object. */
 export type Subject =
   | { readonly type: "host"; readonly host: string }
   | { readonly type: "process"; readonly host: string; readonly process: string }
@@ -11,8 +11,8 @@ export type Subject =
     }
 
 /**
- * What a key stands for: "node-2", "control-plane/etcd", "pods/default/web-1", "namespaces/shop". Machines are known by their
- * names, so that "control-plane/etcd" is no object of a kind "control-plane".
+ * Parses a selection key: "node-2", "control-plane/etcd", "pods/default/web-1", "namespaces/shop".
+ * Machine names are checked first, so that "control-plane/etcd" is not taken for an object.
  */
 export function subjectOf(key: string, hosts: { has(name: string): boolean }): Subject {
   const [first = "", second, third] = key.split("/")

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { recall } from "./settings.ts"
 import { storage } from "./storage.ts"
 
-test("what cannot be read from an older or damaged memory is left out", () => {
+test("ignores old or damaged stored settings", () => {
   expect(recall(null)).toEqual({})
   expect(recall("{broken")).toEqual({})
   expect(recall("null")).toEqual({})
@@ -11,7 +11,7 @@ test("what cannot be read from an older or damaged memory is left out", () => {
   expect(recall('{"theme":"dark","dockOpen":true}')).toEqual({ theme: "dark", dockOpen: true })
 })
 
-test("where the browser's storage throws the page remembers for itself", () => {
+test("falls back to memory if browser storage throws", () => {
   storage.setItem("key", "value")
   expect(storage.getItem("key")).toBe("value")
   expect(storage.getItem("other")).toBeNull()

@@ -19,16 +19,16 @@ export type Tab =
   | "traffic"
   | "outline"
 
-/** Panes that are as large as their reader wants; the diagram has the rest. */
+/** The panes that the user can resize. The diagram takes the remaining space. */
 const sizedPanes = ["lesson", "panel", "dock"] as const
 export type SizedPane = (typeof sizedPanes)[number]
 
-/** What the reader chose to look at and how. Settings are remembered; a selection is not. */
+/** The user's view state. Preferences are stored, but the selection is not. */
 export interface Settings {
   readonly theme: Theme
-  /** Whether shortcuts of one key, without Ctrl or Alt, are on. */
+  /** Whether single-key shortcuts, without Ctrl or Alt, are enabled. */
   readonly singleKeys: boolean
-  /** Whether the terminal speaks to a screen reader, and whether time follows what its lines send. */
+  /** Whether the terminal's screen reader mode is on, and whether its commands are followed in slow motion. */
   readonly screenReader: boolean
   readonly followLines: boolean
   readonly panelOpen: boolean
@@ -38,23 +38,26 @@ export interface Settings {
   readonly editorMaximized: boolean
   /** The width of the lesson and of the panel, and the height of the dock, in pixels. */
   readonly sizes: Readonly<Record<SizedPane, number>>
-  /** The panel's view, the dock's, and the one view at a time of a small screen. */
+  /** The active tab of the side panel, of the dock, and of the compact layout. */
   readonly panel: Tab
   readonly dock: Tab
   readonly sheet: Tab
-  /** The key of what is chosen: "node-2", "control-plane/etcd", "pods/default/web-1", "deployments/default/web". `subjectOf` tells what it is. */
+  /**
+   * The selection's key: "node-2", "control-plane/etcd", "pods/default/web-1", "deployments/default/web". `subjectOf`
+   * parses it.
+   */
   readonly selection: string | undefined
-  /** What is asked, and answered in place of the details; "nothing" where nothing was chosen to ask of. */
+  /** The "why?" question shown in place of the inspector; "nothing" if it was asked without a selection. */
   readonly asked: Asked | "nothing" | undefined
-  /** Namespaces that the picture leaves out. */
+  /** The namespaces hidden from the diagram. */
   readonly hiddenNamespaces: readonly string[]
-  /** Sorts of messages that the picture leaves out. */
+  /** The message categories hidden from the diagram. */
   readonly hiddenPackets: readonly PacketSort[]
-  /** Part of a name: what does not have it is dimmed. */
+  /** The search text. Objects whose names lack it are dimmed. */
   readonly search: string
-  /** The dialogue that is open. */
+  /** The open dialog. */
   readonly open: "help" | "glossary" | "palette" | "fresh" | undefined
-  /** The list of branches of time. */
+  /** Whether the list of branches is open. */
   readonly branchesOpen: boolean
 }
 
@@ -84,7 +87,7 @@ export const settings = createStore<Settings>()(() => ({
   sheet: "events",
   selection: undefined,
   asked: undefined,
-  // The cluster's own works are looked at later.
+  // The cluster's own components are hidden at first.
   hiddenNamespaces: ["kube-system"],
   hiddenPackets: [],
   search: "",
@@ -103,7 +106,7 @@ export const useSettings = <T>(select: (state: Settings) => T): T => useStore(se
 export const nextTheme = (): void =>
   settings.setState(({ theme }) => ({ theme: themes[(themes.indexOf(theme) + 1) % themes.length] ?? "system" }))
 
-/** Chooses a part of the diagram, and opens what tells about it. */
+/** Selects an element of the diagram and opens the inspector. */
 export function choose(selection: string | undefined): void {
   settings.setState(
     selection === undefined
@@ -115,14 +118,14 @@ export function choose(selection: string | undefined): void {
 /** A served cluster has no lessons, and no branches to compare. */
 const isOffered = (tab: Tab): boolean => !isLive || (tab !== "lesson" && tab !== "compare")
 
-/** Views that have their place below the diagram. */
+/** The tabs of the dock below the diagram. */
 export const dockTabs: readonly Tab[] = (["events", "terminal", "traffic", "compare", "outline"] as const).filter(
   isOffered,
 )
-/** All of them, in the order of a small screen. */
+/** All tabs, in the order of the compact layout. */
 export const tabs: readonly Tab[] = (["lesson", "details", "editor", "objects", ...dockTabs] as const).filter(isOffered)
 
-/** Opens a view, wherever it has its place: beside the diagram, below it, or as the one view of a small screen. */
+/** Opens a tab wherever it belongs: beside the diagram, below it, or in the compact layout's sheet. */
 export function showTab(tab: Tab): void {
   if (!isOffered(tab)) return
   settings.setState({
@@ -135,7 +138,7 @@ export function showTab(tab: Tab): void {
   })
 }
 
-/** Settings from an older version or a damaged store: what cannot be read is left out. */
+/** Parses stored settings, ignoring any that are outdated or damaged. */
 export function recall(stored: string | null): Partial<Settings> {
   try {
     const value = JSON.parse(stored ?? "{}") as Partial<Record<(typeof remembered)[number], unknown>> | null

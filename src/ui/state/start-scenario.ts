@@ -6,26 +6,30 @@ import { isEmbedded } from "./is-embedded.ts"
 import { begin, canReuseCluster } from "../keep/keeper.ts"
 import { keeping } from "../keep/keeping.ts"
 
-/** While the stage is set its reader sees it happen, but does not wait long. */
+/** The speed during setup: slow enough to see, but short to wait for. */
 const settingSpeed = 30
 
 interface Staged {
-  /** The cluster's own seed, and what it is. */
+  /** The cluster's seed and topology. */
   readonly seed: number
   readonly cluster: JsonObject
   readonly start: Extract<PlayInput, { type: "play/start" }>
-  /** Hears the name of the new cluster before anything happens in it. */
+  /** Called with the new cluster's ID before anything happens in it. */
   readonly opened?: (id: string) => void
 }
 
-/** Opens a new cluster, or takes the one that is open where that is as new as it would be, and has the stage set in it; false where another cluster was opened before that was done, or the play is refused. Then the play's clock has begun. */
+/**
+ * Opens a new cluster, or reuses an untouched one, and runs the scenario's setup. Resolves once the scenario's clock
+ * has started.
+ * False if another cluster is opened first, or if the scenario is refused.
+ */
 export async function stagePlay({ seed, cluster, start, opened }: Staged): Promise<boolean> {
   const { booted: before } = world.getState()
   const isReady = canReuseCluster(cluster)
   if (!isReady) await begin(seed, cluster)
   opened?.(keeping.getState().id)
   if (!(await worldIs(({ booted }) => booted !== undefined && (isReady || booted !== before)))) return false
-  // It stands after its first minute, so that a seed tells the same story on every machine, and from the command line.
+  // Pause after the first minute, so that a seed gives the same run on every machine and from the command line.
   if (!isReady) pace(false, 1)
   if (!(await worldIs(({ skipping, now }) => !skipping && now > 0))) return false
   const { refused: known } = world.getState()
@@ -39,10 +43,13 @@ export async function stagePlay({ seed, cluster, start, opened }: Staged): Promi
   return !isRefused(world.getState())
 }
 
-/** A page that was just loaded is still opening its cluster, and does not know yet which one it has. An embed opens none but what is played. */
+/**
+ * Waits until a freshly loaded page has opened its cluster. An embed need not wait, since it opens only the scenario's
+ * cluster.
+ */
 export const pageHasCluster = (): Promise<void> => (isEmbedded ? Promise.resolve() : worldOpens())
 
-/** Waits until the world is so; false where another one has taken its place before. */
+/** Waits until a predicate holds for the world. False if another cluster replaces it first. */
 function worldIs(holds: (state: World) => boolean): Promise<boolean> {
   const { id } = keeping.getState()
   return new Promise((resolve) => {

@@ -4,8 +4,8 @@ const prefix = "orrery."
 const memory = new Map<string, string>()
 
 /**
- * What the browser remembers for us; in frames and modes where its storage throws, this page remembers for itself. An embed does so always:
- * it is as its author wants it each time, and leaves nothing behind.
+ * localStorage, with an in-memory fallback for frames and modes in which it throws. An embed always uses memory,
+ * so that it starts as its author configured it and stores nothing.
  */
 export const storage = {
   getItem(key: string): string | null {
@@ -16,7 +16,7 @@ export const storage = {
       return memory.get(key) ?? null
     }
   },
-  /** False where it will be forgotten with the page. */
+  /** Returns false if the value is held only in memory. */
   setItem(key: string, value: string): boolean {
     memory.set(key, value)
     if (isEmbedded) return false
@@ -27,7 +27,7 @@ export const storage = {
       return false
     }
   },
-  /** Calls when another tab has had something else remembered under that key. */
+  /** Calls the listener when another tab changes that key. */
   onOtherTab(key: string, listener: () => void): void {
     if (isEmbedded || typeof addEventListener === "undefined") return
     addEventListener("storage", (event) => event.key === prefix + key && listener())

@@ -2,7 +2,7 @@ import { settings } from "./settings.ts"
 
 const systemDark = matchMedia("(prefers-color-scheme: dark)")
 
-/** Keeps the document in the chosen theme, or in the system's. */
+/** Keeps the document's theme in sync with the setting, or with the system's. */
 export function keepTheme(): void {
   apply()
   settings.subscribe(apply)
@@ -14,7 +14,7 @@ function apply(): void {
   document.documentElement.dataset["theme"] = theme === "system" ? (systemDark.matches ? "dark" : "light") : theme
 }
 
-/** Calls when anything that colours depend on has changed. */
+/** Calls the listener when the theme, forced colours or the contrast preference changes. */
 export function onColours(listener: () => void): () => void {
   const observer = new MutationObserver(listener)
   observer.observe(document.documentElement, { attributeFilter: ["data-theme"] })

@@ -2,19 +2,19 @@ import { sayText } from "../../messages/say.ts"
 import { refuse } from "../engine/world.ts"
 import { settings } from "./settings.ts"
 
-/** Whether this page is a frame in a sandbox: it has no origin then, and may open no tabs. */
+/** Whether this page is a sandboxed frame, which has no origin and cannot open tabs. */
 export const isSandboxed = (): boolean => origin === "null"
 
-/** Opens an address, from this page on, in a tab of its own; where that may not be it is said. */
+/** Opens a URL, relative to this page, in a new tab. In a sandbox it shows a message instead. */
 export function visit(address: string): void {
   const { href } = new URL(address, document.baseURI)
   if (!isSandboxed()) return void open(href, "_blank", "noopener,noreferrer")
-  // No dialogue may hide what is said.
+  // Close any dialog, which would hide the message.
   settings.setState({ open: undefined })
   refuse({ message: sayText("embedded>closed", { address: href }) })
 }
 
-/** The same for a link that was clicked: left to itself it does nothing in a sandbox, without a word. */
+/** Handles a click on a link in the same way, since a sandbox would ignore it silently. */
 export function visitLink(event: MouseEvent): void {
   const link = event.target instanceof Element ? event.target.closest<HTMLAnchorElement>("a[target=_blank]") : null
   if (!link) return

@@ -3,11 +3,11 @@ import { createStore } from "zustand/vanilla"
 
 interface Asked {
   readonly open: boolean
-  /** The part of which somebody wants to know what stops with it. */
+  /** The component whose failure impact to test. */
   readonly part: string | undefined
 }
 
-/** Whether somebody wants to know what works. */
+/** The state of the failure impact dialog. */
 const asked = createStore<Asked>()(() => ({ open: false, part: undefined }))
 
 export const useSurveyAsked = (): Asked => useStore(asked)

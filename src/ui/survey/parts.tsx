@@ -6,7 +6,10 @@ import { useText } from "../text.ts"
 import { StatusShape } from "../widgets/shape.tsx"
 import { signs } from "./signs.ts"
 
-/** A table of what still works while each part is away: it fills as that is tried. With `only` it is that part's, and is tried at once. */
+/**
+ * A table of what still works while each component is down, filled in as the tests run. With `only`, it tests that one
+ * component at once.
+ */
 export function Parts({ only }: { readonly only?: string }) {
   const t = useText()
   const { rows, state, begin, stop } = useParts(only)
@@ -68,7 +71,7 @@ export function Parts({ only }: { readonly only?: string }) {
   )
 }
 
-/** A part and what works without it; behind its name stands what was seen of what does not. */
+/** A component and what works without it. Expanding the row shows the results of the tests that did not pass. */
 function Row({ row: { part, findings }, opened }: { readonly row: Survey; readonly opened: boolean }) {
   const t = useText()
   const [open, setOpen] = useState(opened)
@@ -136,7 +139,7 @@ function Cell({ finding: { works, say, about } }: { readonly finding: Finding })
   )
 }
 
-/** Asks for one row after the other, as long as somebody looks. */
+/** Requests the rows one at a time, until stopped or unmounted. */
 function useParts(only: string | undefined): {
   readonly rows: readonly Survey[]
   readonly state: "none" | "trying" | "done"
@@ -171,7 +174,7 @@ function useParts(only: string | undefined): {
       if (wanted.current) void survey("none")
       wanted.current = false
     }
-    // oxlint-disable-next-line react-hooks/exhaustive-deps -- it is asked once, when it is opened
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- runs once, on mount
   }, [])
   return { rows, state, begin: () => void begin(), stop }
 }

@@ -20,7 +20,10 @@ interface Told {
 
 const close = (): void => showSurvey(false)
 
-/** What works as the cluster stands, in words; below it, what still does while a part is away. Above it, where that is asked of a certain one. */
+/**
+ * The dialog that shows what works now and, below that, what works while each component is down. A requested component
+ * is shown first.
+ */
 export function Survey({ part }: { readonly part: string | undefined }) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
@@ -35,7 +38,7 @@ export function Survey({ part }: { readonly part: string | undefined }) {
       close={close}
       leave={focusDiagram}
     >
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus */}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable */}
       <div tabIndex={0} className="mt-3 min-h-0 flex-1 overflow-y-auto outline-offset-2">
         {part !== undefined && <Parts only={part} />}
         <h3 className="flex items-baseline gap-2 font-medium">
@@ -67,7 +70,7 @@ export function Survey({ part }: { readonly part: string | undefined }) {
   )
 }
 
-/** As the cluster stands when it is asked. */
+/** Tests the cluster's current state, again whenever `tried` changes. */
 function useNow(tried: number): Told | undefined {
   const [told, setTold] = useState<Told & { readonly tried: number }>()
   useEffect(() => {

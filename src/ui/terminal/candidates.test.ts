@@ -3,7 +3,7 @@ import { listing } from "./candidates.ts"
 
 const named = (...texts: readonly string[]) => texts.map((text) => ({ text }))
 
-test("names lie in columns that are read downwards", () => {
+test("lists names in columns, ordered downwards", () => {
   expect(listing(named("bindings", "componentstatuses", "configmaps", "endpoints", "events"), 60)).toEqual([
     "bindings           configmaps         events",
     "componentstatuses  endpoints",
@@ -11,7 +11,7 @@ test("names lie in columns that are read downwards", () => {
   expect(listing(named("a", "b"), 1)).toEqual(["a", "b"])
 })
 
-test("what a candidate is stands beside it, and long words are cut", () => {
+test("shows a description next to each candidate, and truncates long ones", () => {
   expect(
     listing(
       [
@@ -23,6 +23,6 @@ test("what a candidate is stands beside it, and long words are cut", () => {
   ).toEqual(["pods          Pod", "podtemplates  PodTe…"])
 })
 
-test("of too many the rest is counted", () => {
+test("counts the candidates over the limit", () => {
   expect(listing(named(...Array.from({ length: 250 }, (_, i) => `pod-${i}`)), 10).at(-1)).toBe("… 50 more")
 })

@@ -1,10 +1,10 @@
 import type { Candidate } from "../../protocol/protocol.ts"
 import { textWidth } from "./width.ts"
 
-/** More than these would push everything else off the screen. */
+/** More candidates would push everything else off the screen. */
 const candidatesMax = 200
 
-/** Candidates as lines of a screen: in columns, read downwards as `ls` has them, or one a line where something is said of them. */
+/** Formats candidates as lines: in columns ordered downwards like `ls`, or one per line if they have descriptions. */
 export function listing(candidates: readonly Candidate[], columns: number): readonly string[] {
   const shown = candidates.slice(0, candidatesMax)
   const widest = Math.max(0, ...shown.map(({ text }) => textWidth(text)))
@@ -32,7 +32,7 @@ function inColumns(texts: readonly string[], width: number, columns: number): re
 
 const padded = (text: string, width: number): string => text + " ".repeat(Math.max(0, width - textWidth(text)))
 
-/** A line that is too long would break, and its neighbours would lose their column. */
+/** Truncates a line that would wrap and break the columns. */
 function cut(text: string, columns: number): string {
   if (textWidth(text) <= columns) return text
   let kept = ""

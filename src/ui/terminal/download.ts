@@ -1,5 +1,5 @@
 const timeoutMillis = 20_000
-/** As much as a recorded input may hold. */
+/** The size limit of a recorded input. */
 const charactersMax = 1_000_000
 
 /** The text at a URL, or why the browser could not get it. No cookies or referrer are sent. */

@@ -10,16 +10,19 @@ import { useLate } from "../use-late.ts"
 import { Press, Strip } from "../widgets/strip.tsx"
 import type { Session } from "./session.ts"
 
-/** Nobody needs to be told of what is over in a moment. */
+/** The notice is shown only for a wait longer than this. */
 const patienceMillis = 400
 
-/** Shows the editor, and goes there: it may be in sight already. */
+/** Shows the editor and focuses it, since it may already be visible. */
 function toEditor(): void {
   showTab("editor")
   requestAnimationFrame(() => reveal(1, 1))
 }
 
-/** What a reader of the terminal should know besides: why nothing moves, what a line would do to history, who waits for whom. */
+/**
+ * The notice below the terminal: why a command is stalled, that it waits for the editor, or that a command would fork a
+ * branch.
+ */
 export function Edge({ session }: { readonly session: Session }) {
   const t = useText()
   const mode = useStore(session.status, (state) => state.mode)

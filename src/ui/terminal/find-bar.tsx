@@ -4,7 +4,7 @@ import { useText } from "../text.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
 import type { XtermScreen } from "./xterm-screen.ts"
 
-/** Searches what can be scrolled to, from the newest line up. */
+/** Searches the scrollback, starting from the newest line. */
 export function FindBar({ screen, onClose }: { readonly screen: XtermScreen; readonly onClose: () => void }) {
   const t = useText()
   const [query, setQuery] = useState("")
@@ -26,7 +26,7 @@ export function FindBar({ screen, onClose }: { readonly screen: XtermScreen; rea
       data-testid="terminal-find"
     >
       <input
-        // oxlint-disable-next-line jsx-a11y/no-autofocus -- it is opened to be written in
+        // oxlint-disable-next-line jsx-a11y/no-autofocus -- the bar is opened in order to type in it
         autoFocus
         type="text"
         value={query}

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
 import { recallLines, remember } from "./history.ts"
 
-test("a line is remembered once in a row, and not where it begins with a space", () => {
+test("skips consecutive duplicates and lines that start with a space", () => {
   expect(["a", "a", "  ", " secret", "b", "a"].reduce(remember, [] as readonly string[])).toEqual(["a", "b", "a"])
 })
 
-test("lines are bounded in number and in length, and the newest stay", () => {
+test("limits the number and total length of lines, keeping the newest", () => {
   const many = Array.from({ length: 700 }, (_, i) => `line ${i}`).reduce(remember, [] as readonly string[])
   expect([many.length, many.at(-1)]).toEqual([500, "line 699"])
   const long = Array.from({ length: 60 }, (_, i) => `${i} ${"x".repeat(9_000)}`).reduce(
@@ -16,7 +16,7 @@ test("lines are bounded in number and in length, and the newest stay", () => {
   expect(long.at(-1)).toMatch(/^59 /)
 })
 
-test("a damaged store is an empty history", () => {
+test("reads damaged storage as an empty history", () => {
   expect(recallLines("{")).toEqual([])
   expect(recallLines('["a", 3, null, "b"]')).toEqual(["a", "b"])
   expect(recallLines(JSON.stringify(["x".repeat(200_001)]))).toEqual([])

@@ -4,7 +4,10 @@ import { lineMax } from "./line-editor.ts"
 const linesMax = 500
 const charactersMax = 200_000
 
-/** The lines with a new one, as a shell keeps them: not one that repeats the last, not one that begins with a space, and so many at most. */
+/**
+ * Appends a line as a shell does: it skips a repeat of the last line and one that starts with a space, and limits the
+ * size.
+ */
 export function remember(lines: readonly string[], line: string): readonly string[] {
   if (line.trim() === "" || line.startsWith(" ") || line === lines.at(-1)) return lines
   let characters = 0
@@ -13,7 +16,7 @@ export function remember(lines: readonly string[], line: string): readonly strin
   return kept.slice(from + 1)
 }
 
-/** Reads what a browser has kept; what can't be read is left out. */
+/** Parses a stored history, ignoring invalid entries. */
 export function recallLines(stored: string | null): readonly string[] {
   try {
     const lines: unknown = JSON.parse(stored ?? "[]")
@@ -25,7 +28,7 @@ export function recallLines(stored: string | null): readonly string[] {
   }
 }
 
-/** Lines of one place, from earlier loads of the page too: the laptop's, or a node's. */
+/** The command history of the laptop or of the nodes. It persists across page loads. */
 export class History {
   readonly #key: string
   #lines: readonly string[]

@@ -1,7 +1,7 @@
-/** What a reader pressed, as a terminal hears it. */
+/** A key press or text, decoded from terminal input. */
 export type Key =
   | { readonly type: "text"; readonly text: string }
-  /** What came from a clipboard, whatever is in it. */
+  /** Pasted text, which may contain anything. */
   | { readonly type: "paste"; readonly text: string }
   | { readonly type: "press"; readonly name: KeyName }
 
@@ -85,11 +85,11 @@ const names: Readonly<Record<string, KeyName>> = {
 const pasteBegins = "\x1b[200~"
 const pasteEnds = "\x1b[201~"
 const escape = "\x1b"
-/** What follows an escape: a sequence of a terminal's keyboard, or the key that Alt was held with. */
+/** What may follow an escape character: a keyboard sequence, or a key pressed with Alt. */
 const afterEscape = /^(?:\[[0-9;?]*[A-Za-z~]|O[A-Za-z]|[^[O])/u
 const letters = /^\P{Cc}+/u
 
-/** What a terminal was sent, key by key. Sequences that mean nothing here are left out. */
+/** Splits terminal input into keys. Unknown sequences are dropped. */
 export function keysOf(data: string): readonly Key[] {
   const begin = data.indexOf(pasteBegins)
   if (begin >= 0) {
@@ -112,7 +112,7 @@ export function keysOf(data: string): readonly Key[] {
   return keys
 }
 
-/** An escape with what belongs to it, a run of letters, or one control character. */
+/** The next token: an escape sequence, a run of printable characters, or one control character. */
 function pieceAt(data: string, at: number): string {
   const rest = data.slice(at)
   if (!rest.startsWith(escape)) return letters.exec(rest)?.[0] ?? rest.slice(0, 1)

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { keysOf } from "./keys.ts"
 import { completed, foundText, lineMax, newLine, typed, type LineEffect, type LineState } from "./line-editor.ts"
 
-/** Keys by their names in `<>`, all else letters. */
+/** The special keys that a script names in `<>`. Everything else is typed literally. */
 const keys: Readonly<Record<string, string>> = {
   left: "\x1b[D",
   right: "\x1b[C",
@@ -66,13 +66,13 @@ test.each([
   ["ab<home><ctrl-d>", "|b"],
 ] as const)("%s gives %s", (script, line) => expect(shown(press(newLine([]), script).state)).toBe(line))
 
-test("Enter hands over the line, and begins another one", () => {
+test("Enter submits the line and starts a new one", () => {
   const { state, effects } = press(newLine([]), "kubectl get pods<enter>")
   expect(effects).toEqual([{ type: "enter", text: "kubectl get pods" }])
   expect(state.text).toBe("")
 })
 
-test("an open quote, loop or here-document goes on in the next line, between whose lines arrows move", () => {
+test("an open quote, loop or here-document continues on the next line, and arrows move between its lines", () => {
   const { state, effects } = press(newLine([]), "for i in 1 2; do<enter>echo $i<up><end><left><left> <down><down>")
   expect(effects).toEqual([{ type: "bell" }])
   expect(shown(state)).toBe("for i in 1 2;  do\necho $i|")
@@ -81,13 +81,13 @@ test("an open quote, loop or here-document goes on in the next line, between who
   ])
 })
 
-test("what is typed for a running command is one line, open or not", () => {
+test("input for a running command is submitted even with an open quote", () => {
   expect(typed({ ...newLine([]), text: "it's", cursor: 4 }, { type: "press", name: "enter" }, false).effects).toEqual([
     { type: "enter", text: "it's" },
   ])
 })
 
-test("arrows walk through the history and come back to what was being written", () => {
+test("arrows move through the history and return to the unfinished line", () => {
   const history = ["first", "second"]
   expect(shown(press(newLine(history), "mine<up>").state)).toBe("second|")
   expect(shown(press(newLine(history), "mine<up><up><up>").state)).toBe("first|")
@@ -119,7 +119,7 @@ test("Enter runs what a search has found", () => {
   expect(press(newLine(past), "<ctrl-r>pods<enter>").effects).toEqual([{ type: "enter", text: "kubectl get pods" }])
 })
 
-test("Tab asks, puts in what all answers begin with, and lists them at the second time", () => {
+test("Tab requests completions, inserts their common prefix, and lists them on the second press", () => {
   const line = press(newLine([]), "kubectl get p").state
   expect(press(line, "<tab>").effects).toEqual([{ type: "complete", list: false }])
   const several = completed(line, 12, ["persistentvolumes", "pods", "podtemplates"])
@@ -137,14 +137,14 @@ test("Tab asks, puts in what all answers begin with, and lists them at the secon
   expect(completed(line, 12, []).effects).toEqual([{ type: "bell" }])
 })
 
-test("Ctrl-C, Ctrl-D and Ctrl-L are for whoever shows the line", () => {
+test("Ctrl-C, Ctrl-D and Ctrl-L are reported as effects", () => {
   expect(press(newLine([]), "half<ctrl-c>")).toMatchObject({ state: { text: "" }, effects: [{ type: "interrupt" }] })
   expect(press(newLine([]), "<ctrl-d>").effects).toEqual([{ type: "end" }])
   expect(press(newLine([]), "half<ctrl-d>").effects).toEqual([{ type: "bell" }])
   expect(press(newLine([]), "half<ctrl-l>")).toMatchObject({ state: { text: "half" }, effects: [{ type: "clear" }] })
 })
 
-test("a paste is text: its tabs don't complete, its control characters vanish, and too much is refused", () => {
+test("a paste is plain text: tabs do not complete, control characters are removed, and oversized text is refused", () => {
   const { state, effects } = press(newLine([]), "\x1b[200~a\tb\x1b[Dc\x03\r\nd\x1b[201~!")
   expect([state.text, effects]).toEqual(["a b[Dc\nd!", []])
   expect(typed(newLine([]), { type: "text", text: "x".repeat(lineMax + 1) })).toMatchObject({
@@ -153,7 +153,7 @@ test("a paste is text: its tabs don't complete, its control characters vanish, a
   })
 })
 
-test("sequences of keys that mean nothing are no letters", () => {
+test("unknown key sequences insert no text", () => {
   expect(keysOf("a\x1b[15~\x1b[1;2Pb")).toEqual([
     { type: "text", text: "a" },
     { type: "text", text: "b" },

@@ -5,34 +5,37 @@ import { after, before } from "./width.ts"
 import { endOfLine, lineAbove, lineBelow, startOfLine, startOfShellWord, wordLeft, wordRight } from "./line-moves.ts"
 import { searchBack, type Search } from "./line-search.ts"
 
-/** A line that is being written; with open quotes or loops it has several, with "\n" between. */
+/** The line being edited. With an open quote or loop it has several lines, separated by "\n". */
 export interface LineState {
   readonly text: string
-  /** Where in the text the next letter comes. */
+  /** The insertion point, as an index into `text`. */
   readonly cursor: number
   /** Earlier lines, oldest first. */
   readonly history: readonly string[]
-  /** Which of them is shown, and what was written before: `history.length` and "" while none is. */
+  /**
+   * The index of the history entry shown, and the unfinished line from before; `history.length` and "" while none is
+   * shown.
+   */
   readonly at: number
   readonly own: string
-  /** What was cut last. */
+  /** The text killed last, for Ctrl-Y. */
   readonly cut: string
   readonly search: Search | undefined
-  /** Whether the last key was a Tab that had several answers: the next one lists them. */
+  /** Whether the last key was a Tab with several candidates, so that the next Tab lists them. */
   readonly listing: boolean
 }
 
-/** What a key brings about besides. */
+/** A key's effect outside the line. */
 export type LineEffect =
   | { readonly type: "enter"; readonly text: string }
   | { readonly type: "complete"; readonly list: boolean }
   | { readonly type: "clear" }
-  /** Ctrl-C: what was written stays to be read, and a new line begins. */
+  /** Ctrl-C: the text stays on the screen, and a new line starts. */
   | { readonly type: "interrupt" }
-  /** Ctrl-D where nothing is written. */
+  /** Ctrl-D on an empty line. */
   | { readonly type: "end" }
   | { readonly type: "bell" }
-  /** The line has no room for that. */
+  /** The input would exceed the line limit. */
   | { readonly type: "full" }
 
 export interface Typed {
@@ -40,7 +43,7 @@ export interface Typed {
   readonly effects: readonly LineEffect[]
 }
 
-/** As much as the engine takes for a line: manifests are pasted as here-documents. */
+/** The engine's limit for a command. It is large because manifests are pasted as here-documents. */
 export const lineMax = 200_000
 
 export const newLine = (history: readonly string[]): LineState => ({
@@ -54,7 +57,10 @@ export const newLine = (history: readonly string[]): LineState => ({
   listing: false,
 })
 
-/** A line after a key. `ask`: whether an open quote or loop goes on in a next line; what is typed for a running command never does. */
+/**
+ * Applies a key to a line. `allowContinuation` lets an open quote or loop continue on the next line; input for a
+ * running command never does.
+ */
 export function typed(state: LineState, key: Key, ask = true): Typed {
   if (state.search) return searched({ ...state, listing: false }, state.search, key, ask)
   const calm = { ...state, listing: false }
@@ -62,7 +68,7 @@ export function typed(state: LineState, key: Key, ask = true): Typed {
   return pressed(calm, key.name, state.listing, ask)
 }
 
-/** Puts an answer to Tab into the line: what all candidates begin with, in place of what lies between `from` and the cursor. */
+/** Applies completions: replaces the text between `from` and the cursor with the candidates' common prefix. */
 export function completed(state: LineState, from: number, candidates: readonly string[]): Typed {
   const [first] = candidates
   const written = state.text.slice(from, state.cursor)
@@ -82,7 +88,7 @@ function commonStart(a: string, b: string): string {
   return a.slice(0, i)
 }
 
-/** Control characters have no place in a line; a tab of a paste is a space, or it would complete. */
+/** Removes control characters. A pasted tab becomes a space, so that it does not trigger completion. */
 const clean = (text: string): string =>
   text
     .replaceAll("\r\n", "\n")
@@ -101,7 +107,7 @@ const replaced = (state: LineState, from: number, to: number, text: string): Lin
   cursor: from + text.length,
 })
 
-/** Cuts what lies between two places, to be brought back with Ctrl-Y. */
+/** Cuts a range of text, which Ctrl-Y can restore. */
 function killed(state: LineState, from: number, to: number): Typed {
   if (from >= to) return { state, effects: [{ type: "bell" }] }
   return { state: { ...replaced(state, from, to, ""), cut: state.text.slice(from, to) }, effects: [] }
@@ -190,7 +196,7 @@ function downwards(state: LineState): Typed {
   return below === undefined ? shown(state, state.at + 1) : moved(state, below)
 }
 
-/** Shows another line of the history; after the newest comes what was being written. */
+/** Shows another history entry. After the newest comes the unfinished line. */
 function shown(state: LineState, at: number): Typed {
   const { history, own } = state
   if (at < 0 || at > history.length) return only(state, { type: "bell" })
@@ -207,7 +213,10 @@ function swapped(state: LineState): Typed {
   return only(replaced(state, from, to, text.slice(middle, to) + text.slice(from, middle)))
 }
 
-/** While it is searched, letters narrow the search, and any other key takes what was found and does its own work. */
+/**
+ * Handles a key during a history search. Text narrows the search; any other key accepts the match and then has its
+ * usual effect.
+ */
 function searched(state: LineState, search: Search, key: Key, ask: boolean): Typed {
   const look = (query: string, from: number): Typed => {
     const found = searchBack(state.history, query, from)
@@ -233,7 +242,7 @@ function searched(state: LineState, search: Search, key: Key, ask: boolean): Typ
   }
 }
 
-/** The line that a search shows, or what was written before it. */
+/** The line that a search shows: its match, or the text from before the search. */
 export const foundText = ({ text, history }: Pick<LineState, "text" | "history">, { query, found }: Search): string =>
   query === "" ? text : (history[found] ?? text)
 

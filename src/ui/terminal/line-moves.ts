@@ -1,12 +1,12 @@
 const wordCharacter = /[\p{L}\p{N}\p{M}_]/u
 
-/** The beginning of the word before this place, as Alt-B finds it: letters and digits are words, all else lies between. */
+/** The start of the previous word, as for Alt-B. Words consist of letters, digits and underscores. */
 export function wordLeft(text: string, at: number): number {
   const skipped = /[^\p{L}\p{N}\p{M}_]*$/u.exec(text.slice(0, at))?.index ?? at
   return /[\p{L}\p{N}\p{M}_]*$/u.exec(text.slice(0, skipped))?.index ?? skipped
 }
 
-/** The end of the word after this place. */
+/** The end of the next word. */
 export function wordRight(text: string, at: number): number {
   const rest = text.slice(at)
   const start = rest.search(wordCharacter)
@@ -15,7 +15,7 @@ export function wordRight(text: string, at: number): number {
   return end < 0 ? text.length : at + start + end
 }
 
-/** Ctrl-W's word: whatever has no space in it. */
+/** The start of the previous word, as for Ctrl-W. Words are separated by whitespace. */
 export const startOfShellWord = (text: string, at: number): number => /\S*\s*$/.exec(text.slice(0, at))?.index ?? 0
 
 export const startOfLine = (text: string, at: number): number => (at === 0 ? 0 : text.lastIndexOf("\n", at - 1) + 1)
@@ -25,7 +25,7 @@ export function endOfLine(text: string, at: number): number {
   return end < 0 ? text.length : end
 }
 
-/** The same place in the line above, or its end; undefined in the first one. */
+/** The same column in the line above, or that line's end; undefined in the first line. */
 export function lineAbove(text: string, at: number): number | undefined {
   const start = startOfLine(text, at)
   if (start === 0) return undefined

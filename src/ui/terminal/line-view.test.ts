@@ -18,7 +18,7 @@ class Screen {
 
   write = (data: string): Promise<void> => new Promise((resolve) => this.terminal.write(data, resolve))
 
-  /** All lines, those that broke put together again; the cursor as "|". */
+  /** The screen's text, with wrapped lines rejoined and "|" at the cursor. */
   text(): string {
     const { active } = this.terminal.buffer
     const lines: string[] = []
@@ -36,7 +36,7 @@ class Screen {
 
 const lineOf = (text: string, cursor: number): LineState => ({ ...newLine([]), text, cursor })
 
-test("a line is drawn over the one before, in one row and in many", async () => {
+test("redraws a line in place, in one row or several", async () => {
   const screen = new Screen(20, 6)
   let drawn: Drawn = notDrawn
   const draw = async (text: string, cursor = text.length): Promise<string> => {
@@ -55,7 +55,7 @@ test("a line is drawn over the one before, in one row and in many", async () => 
   expect(screen.text()).toBe("hello\nyou:~$ x\n|")
 })
 
-test("any line, edited anywhere, wide letters and all, reads as it is and leaves nothing behind", async () => {
+test("draws any edited line correctly, including wide characters, and erases it completely", async () => {
   const word = fc.array(fc.constantFrom("a", "bc", " ", "\n", "é", "漢", "👩‍👧", "🙂", "longer-word"), { maxLength: 30 })
   const edit = fc.record({ words: word, share: fc.double({ min: 0, max: 1, noNaN: true }) })
   await fc.assert(
@@ -77,7 +77,7 @@ test("any line, edited anywhere, wide letters and all, reads as it is and leaves
             .map((line, i) => (i === 0 ? line : `> ${line}`))
           const bare = (lines: string): string =>
             lines.replaceAll(/ +$/gm, "").replaceAll(" |", "|").replaceAll("| ", "|")
-          // A wide letter that finds no room at the end of a row leaves a gap there.
+          // A wide character that does not fit at the end of a row leaves a gap.
           expect(bare(screen.text()).replaceAll(" ", "")).toBe(bare(`above\n${wanted.join("\n")}`).replaceAll(" ", ""))
         }
         await screen.write(eraseLine(drawn))
@@ -88,7 +88,7 @@ test("any line, edited anywhere, wide letters and all, reads as it is and leaves
   )
 })
 
-test("of a text that is taller than the screen the part round the cursor is shown", async () => {
+test("shows the rows around the cursor if the text is taller than the screen", async () => {
   const screen = new Screen(20, 4)
   const text = Array.from({ length: 9 }, (_, i) => `line ${i}`).join("\n")
   const first = drawLine(notDrawn, "$ ", lineOf(text, text.length), 20, 4)
@@ -98,9 +98,9 @@ test("of a text that is taller than the screen the part round the cursor is show
   expect(screen.text()).toBe("$ |line 0\n> line 1\n> line 2\n> line 3")
 })
 
-test("a search shows what it looks for", () => {
+test("shows the query of a search", () => {
   const state: LineState = { ...newLine(["kubectl get pods"]), search: { query: "get", found: 0, failed: false } }
   expect(drawLine(notDrawn, "$ ", state, 80, 10).data).toContain("(reverse-i-search)`get': kubectl get pods")
 })
 
-test("what a reader takes for one letter is one", () => expect(graphemes("a👩‍👧é漢")).toEqual(["a", "👩‍👧", "é", "漢"]))
+test("splits text into grapheme clusters", () => expect(graphemes("a👩‍👧é漢")).toEqual(["a", "👩‍👧", "é", "漢"]))

@@ -1,25 +1,25 @@
 import { foundText, type LineState } from "./line-editor.ts"
 import { characterWidth } from "./width.ts"
 
-/** How a line lies on the screen, so that it can be drawn over. */
+/** The layout of the drawn line, which is needed to redraw it. */
 export interface Drawn {
   readonly rows: number
-  /** The row that the cursor is in, from the line's first one. */
+  /** The cursor's row, counted from the line's first row. */
   readonly cursorRow: number
 }
 
 export const notDrawn: Drawn = { rows: 1, cursorRow: 0 }
 
-/** What is before the lines that go on. */
+/** The prompt of continuation lines. */
 export const promptOfMore = "> "
 
 interface Row {
   readonly text: string
-  /** Whether the screen breaks it by itself, because it is full. */
+  /** Whether the row is full, so that the terminal wraps it automatically. */
   readonly full: boolean
 }
 
-/** The prompt and the text of a line, as they are to be read: a search shows what it has found. */
+/** The prompt and text to display. During a search, the text is its match. */
 function shownLine(
   prompt: string,
   state: LineState,
@@ -35,7 +35,9 @@ function shownLine(
   }
 }
 
-/** What the screen is told to show a line in place of the one that was drawn before, and how it lies then. Rows that find no room on the screen are left out. */
+/**
+ * Returns the escape sequences that redraw a line, and its new layout. Rows that do not fit on the screen are omitted.
+ */
 export function drawLine(
   drawn: Drawn,
   prompt: string,
@@ -55,10 +57,10 @@ export function drawLine(
   }
 }
 
-/** Takes a line off the screen; what comes next begins where it began. */
+/** Erases a line, and leaves the cursor where it began. */
 export const eraseLine = ({ cursorRow }: Drawn): string => `${cursorRow > 0 ? `\x1b[${cursorRow}A` : ""}\r\x1b[J`
 
-/** Leaves a line as it is; what comes next begins below it. */
+/** Moves the cursor below a line, which stays on the screen. */
 export const leaveLine = ({ rows, cursorRow }: Drawn): string =>
   `${rows - 1 > cursorRow ? `\x1b[${rows - 1 - cursorRow}B` : ""}\r\n`
 
@@ -73,7 +75,7 @@ function layOut(
   let row = ""
   let column = 0
   const end = (full: boolean): void => {
-    // The screen breaks a full row when something comes after it: at least a space.
+    // The terminal wraps a full row only when a character follows, so write at least a space.
     rows.push({ text: row === "" && rows.at(-1)?.full ? " " : row, full })
     row = ""
     column = 0

@@ -64,7 +64,7 @@ test.each([
     ["web-5d7f-x2k → pods/default/web-5d7f-x2k", "node-1 → node-1"],
   ],
   [
-    "a kind and a name, wherever it stands",
+    "a kind and a name anywhere in a line",
     "deployment.apps/web created\npod/web-5d7f-x2k deleted",
     ["deployment.apps/web → deployments/default/web", "pod/web-5d7f-x2k → pods/default/web-5d7f-x2k"],
   ],

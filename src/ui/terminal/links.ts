@@ -1,12 +1,15 @@
-/** How names that are printed are found among the objects of the page: each gives the key by which it is chosen. */
+/** Resolves names in terminal output to the selection keys of the page's objects. */
 export interface Names {
-  /** Whether there is a kind of that name, short name, or name with its group: "po", "deployment.apps". */
+  /** Whether this is a kind's name, short name or name with its group: "po", "deployment.apps". */
   isKind(name: string): boolean
-  /** The object of that name; of that kind and in that namespace, where these are known. Undefined where there is none, or several of different kinds. */
+  /**
+   * The key of the object with this name, within the kind and namespace if they are known. Undefined if there is none,
+   * or the kind is ambiguous.
+   */
   find(name: string, kind: string | undefined, namespace: string | undefined): string | undefined
 }
 
-/** A part of a line that names an object: from `start`, up to `end`. */
+/** The range of a line that names an object. `end` is exclusive. */
 export interface Link {
   readonly start: number
   readonly end: number
@@ -14,10 +17,13 @@ export interface Link {
 }
 
 const word = /[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?(?:\/[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?)?/g
-/** So far up a table's head is looked for. */
+/** How many rows to search upwards for a table's header. */
 const rowsMax = 200
 
-/** The objects that a line of output names. `lineAt` gives the line that begins in a row; undefined where one only goes on there. */
+/**
+ * The objects that a line of output names. `lineAt` returns the line that starts in a row, or undefined for a wrapped
+ * row.
+ */
 export function linksIn(lineAt: (row: number) => string | undefined, row: number, names: Names): readonly Link[] {
   const line = lineAt(row) ?? ""
   const table = tableOf(lineAt, row, names)
@@ -38,7 +44,7 @@ function keyOf(
 ): { readonly key: string; readonly from: number } | undefined {
   const slash = text.indexOf("/")
   if (slash < 0) {
-    // Elsewhere than in a table's column of names only what can hardly be a common word is a name: those of Pods and nodes.
+    // Outside a table's NAME column, link only hyphenated Pod and node names, which are unlikely to be ordinary words.
     const key =
       isName || /-/.test(text)
         ? (names.find(text, kind ?? (isName ? undefined : "pod"), namespace) ??
@@ -62,7 +68,10 @@ interface Table {
   readonly namespaceColumn: boolean
 }
 
-/** The table that a row is in: its head is the first line above that begins with NAME or NAMESPACE, and above that stands the line that asked for it. */
+/**
+ * The table that contains a row. Its header is the nearest line above that starts with NAME or NAMESPACE, and the
+ * command is above that.
+ */
 function tableOf(lineAt: (row: number) => string | undefined, row: number, names: Names): Table | undefined {
   for (let at = row - 1; at >= 0 && at > row - rowsMax; at--) {
     const head = lineAt(at)
@@ -85,7 +94,7 @@ function lineBefore(lineAt: (row: number) => string | undefined, row: number): s
   return lineAt(at) ?? ""
 }
 
-/** Of "learner@laptop:~$ kubectl get -A po": "po". */
+/** The kind in a get command: "po" in "learner@laptop:~$ kubectl get -A po". */
 function kindAsked(line: string, names: Names): string | undefined {
   const words = line.split(/\s+/)
   const get = words.indexOf("get")

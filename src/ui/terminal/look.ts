@@ -1,6 +1,6 @@
 import type { ITheme } from "@xterm/xterm"
 
-/** Colours of the page for the screen. What colours its own output gets hues that can be read here. */
+/** The terminal's theme, from the page's colours. ANSI colours map to hues that are readable on its background. */
 export function terminalTheme(): ITheme {
   const probe = document.createElement("span")
   document.body.append(probe)

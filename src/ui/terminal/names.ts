@@ -5,17 +5,17 @@ interface Keyed {
   keys(): Iterable<string>
 }
 
-/** What of the page's world has names. */
+/** The named objects of the page's world. */
 export interface Named {
   readonly kinds: readonly Pick<KindFacts, "kind" | "group" | "plural" | "shortNames">[]
-  /** By their keys: "pods/default/web-1", "deployments/default/web". */
+  /** By key: "pods/default/web-1", "deployments/default/web". */
   readonly pods: Keyed
   readonly resources: Keyed
-  /** By their names; each with the machine that stands for it in the diagram. */
+  /** By name, each with the machine that represents it in the diagram. */
   readonly nodes: ReadonlyMap<string, { readonly host: string }>
 }
 
-/** The objects of a world by their names. */
+/** Indexes a world's objects by name. */
 export function namesOf({ kinds, pods, resources, nodes }: Named): Names {
   const plurals = new Map(
     kinds.flatMap(({ kind, group, plural, shortNames }) =>

@@ -21,7 +21,7 @@ test.each([
   "cat <<EOF\nkind: Pod",
   "cat <<'END'\nEOF\nit's",
   "cat <<-EOF\n\tit's",
-])("a shell reads on after %j", (text) => expect(isOpen(text)).toBe(true))
+])("%j needs a continuation line", (text) => expect(isOpen(text)).toBe(true))
 
 test.each([
   "",
@@ -39,4 +39,4 @@ test.each([
   "echo $((1<<2))",
   "cat <<< word",
   "echo '<<'",
-])("a shell takes %j as it is", (text) => expect(isOpen(text)).toBe(false))
+])("%j is complete", (text) => expect(isOpen(text)).toBe(false))

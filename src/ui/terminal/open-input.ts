@@ -1,12 +1,15 @@
 import { parse } from "unbash"
 
-/** A lone quote: wherever it is no part of a text that is given, it lacks its other half. */
+/** A lone quote. Appending it causes a parse error unless the text ends inside a here-document. */
 const probe = "\n'"
 
-/** `<<EOF` in one of its writings: with a dash tabs that begin a line don't count. */
+/** Any form of `<<EOF`. With a dash, leading tabs are ignored. */
 const hereDocument = /(?<!<)<<(-?)[ \t]*(?:'([^'\n]+)'|"([^"\n]+)"|\\?([\w.-]+))/g
 
-/** As many of the lines that follow a text as belong together: all of a here-document that the text or the first of them has begun, or else the first. */
+/**
+ * The next lines that must be entered together: a whole here-document opened by `begun` or by the first line, or else
+ * just the first line.
+ */
 export function linesTogether(begun: string, lines: readonly string[]): readonly string[] {
   const [first = ""] = lines
   const opener = [...(begun + first).matchAll(hereDocument)].at(-1)
@@ -25,7 +28,9 @@ export function linesTogether(begun: string, lines: readonly string[]): readonly
   return lines.slice(0, Math.max(1, end < 0 ? lines.length - 1 : end + 1)).map(read)
 }
 
-/** Whether a shell would want to read on: a quote, a here-document, a loop or a pipe is open, or a backslash ends the line. */
+/**
+ * Whether a shell would need more input: a quote, here-document, loop or pipe is open, or the line ends in a backslash.
+ */
 export function isOpen(text: string): boolean {
   if (/(^|[^\\])(\\\\)*\\$/.test(text)) return true
   const { errors: [first] = [] } = parse(text)

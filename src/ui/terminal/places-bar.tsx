@@ -9,7 +9,7 @@ import { WayOut } from "../widgets/way-out.tsx"
 import { closeShell, isExtra, openShell, places, shellsMax, showPlace, usePlaces, type Place } from "./tabs.ts"
 import type { XtermScreen } from "./xterm-screen.ts"
 
-/** The places of the terminal as small tabs, and what can be done in the one that is shown. */
+/** The terminal's tabs, and the actions for the active one. */
 export function PlacesBar({
   place,
   screen,
@@ -46,7 +46,7 @@ export function PlacesBar({
           </Tabs.Trigger>
         ))}
       </Tabs.List>
-      {/* What a tab shows is all the rest of the terminal, which names itself. */}
+      {/* The real tab panel is the rest of the terminal, which has its own label. */}
       {all.map((each) => (
         <Tabs.Content key={each.id} value={each.id} forceMount hidden tabIndex={-1} />
       ))}
@@ -89,7 +89,7 @@ export function PlacesBar({
 const menuItem =
   "flex items-center gap-2 rounded px-2 py-1 outline-none data-highlighted:bg-hover forced-colors:data-highlighted:outline-2"
 
-/** What was printed lately and is an object: to go there without a pointer. */
+/** A menu of the objects in recent output, to select them without a pointer. */
 function Named({ screen }: { readonly screen: XtermScreen }) {
   const t = useText()
   return (
@@ -140,7 +140,7 @@ const keyNames = [
   "leave",
 ] as const
 
-/** How the terminal behaves, and its keys. */
+/** The terminal's options and shortcuts. */
 function More() {
   const t = useText()
   const screenReader = useSettings((state) => state.screenReader)

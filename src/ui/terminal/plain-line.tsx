@@ -3,7 +3,7 @@ import { useStore } from "zustand"
 import { useText } from "../text.ts"
 import type { Session } from "./session.ts"
 
-/** Keys that a keyboard on a screen lacks. */
+/** Keys that an on-screen keyboard lacks. */
 const rowOfKeys = [
   ["Tab", "\t"],
   ["↑", "\x1b[A"],
@@ -15,7 +15,10 @@ const rowOfKeys = [
   ["/", "/"],
 ] as const
 
-/** A field for fingers, under the screen that shows what is written in it: keyboards on screens, their suggestions and their corrections work here as everywhere. */
+/**
+ * A native input for touch devices, below the screen that mirrors its text. On-screen keyboards work in it as they do
+ * elsewhere.
+ */
 export function PlainLine({ session, label }: { readonly session: Session; readonly label: string }) {
   const t = useText()
   const text = useStore(session.status, (state) => state.text)
@@ -50,7 +53,7 @@ export function PlainLine({ session, label }: { readonly session: Session; reado
         ))}
       </fieldset>
       <div className="flex gap-1.5 px-2 py-1.5">
-        {/* Text under 16 px has phones zoom into it. */}
+        {/* Phones zoom into text smaller than 16 px. */}
         <input
           ref={field}
           value={text}

@@ -1,7 +1,7 @@
-/** Where a shell begins: `host` is undefined for the laptop. */
+/** A shell's home directory. `host` is undefined for the laptop. */
 export const homeOf = (host: string | undefined): string => (host === undefined ? "/home/learner" : "/root")
 
-/** What a shell shows before a line: who, where, and the folder, whose beginning is "~" at home. */
+/** The shell prompt: user, host and directory, with the home directory shown as "~". */
 export function promptOf(host: string | undefined, directory: string): string {
   const home = homeOf(host)
   const place =

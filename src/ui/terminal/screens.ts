@@ -11,7 +11,7 @@ import { XtermScreen } from "./xterm-screen.ts"
 const screens = new Map<string, XtermScreen>()
 const searches = new Map<string, () => void>()
 
-/** The screen of a place: made when the place is shown first, once its letters are there to be measured. */
+/** A tab's screen. It is created when the tab is first shown, after the font has loaded so that it can be measured. */
 export async function screenOf(place: Place, session: Session, openSearch: () => void): Promise<XtermScreen> {
   searches.set(place.id, openSearch)
   const known = screens.get(place.id)
@@ -31,7 +31,7 @@ export async function screenOf(place: Place, session: Session, openSearch: () =>
   return screen
 }
 
-/** Lets go of the screens of places that were closed. */
+/** Disposes the screens of closed tabs. */
 export function closedScreens(): void {
   const open = places.getState().places
   for (const [id, screen] of screens) {
@@ -44,7 +44,7 @@ export function closedScreens(): void {
 
 let kept: { readonly of: readonly unknown[]; readonly names: Names } | undefined
 
-/** The names of the world as it is shown. */
+/** The name index of the current world, cached until its objects change. */
 function currentNames(): Names {
   const { booted, pods, resources, nodes } = world.getState()
   const of = [booted, pods, resources, nodes]

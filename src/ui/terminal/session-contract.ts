@@ -2,16 +2,16 @@ import type { Micros } from "../../base/time.ts"
 import type { Candidate, TerminalOutput } from "../../protocol/protocol.ts"
 import type { BranchView } from "../../protocol/time.ts"
 
-/** Where a session is shown. */
+/** The display that a session writes to. */
 export interface Screen {
   readonly columns: number
   readonly rows: number
   write(data: string): void
 }
 
-/** What a session asks of the world and of the page. Whatever it starts calls back with what comes of it. */
+/** The services that a session needs from the world and the page. Each operation reports its result asynchronously. */
 export interface Outside {
-  /** Undefined where the world ends before the line does. */
+  /** The listener receives undefined if the world closes before the command ends. */
   run(line: string, shell: string, hear: (output: TerminalOutput | undefined) => void): string
   interrupt(run: string): void
   type(run: string, text: string): void
@@ -25,13 +25,13 @@ export interface Outside {
     line: string,
     cursor: number,
   ): Promise<{ readonly from: number; readonly candidates: readonly Candidate[] } | undefined>
-  /** Has the reader edit a text: gives it back, or null where they gave up. */
+  /** Opens a text in the editor. Resolves to the edited text, or null if the user cancels. */
   edit(name: string, text: string): { readonly text: Promise<string | null>; readonly close: () => void }
-  /** Where the world is. */
+  /** The world's current branch and time. */
   moment(): { readonly branch: number; readonly now: Micros; readonly branches: readonly BranchView[] }
-  /** A shell that nobody uses yet. */
+  /** A new, unique shell name. */
   newShell(): string
-  /** The session is over: its shell was left. False where it is the last of its kind, which begins anew. */
+  /** Closes the session after its shell has exited. False if it is the laptop's last one, which restarts instead. */
   close(): boolean
   readonly words: {
     readonly pasteTooLong: (most: { readonly characters: number; readonly lines: number }) => string
@@ -42,7 +42,7 @@ export interface Outside {
   }
 }
 
-/** What a session is at. */
+/** What a session is doing. */
 export type Mode =
   | { readonly type: "ready" }
   | { readonly type: "running"; readonly run: string; readonly line: string }
@@ -56,7 +56,7 @@ export type Mode =
 
 export interface SessionStatus {
   readonly mode: Mode
-  /** What is being written, for fields that are no screen. */
+  /** The line being edited, for the native input. */
   readonly text: string
   readonly cursor: number
 }

@@ -17,7 +17,7 @@ const branchOf = (id: number, parent?: number, forkedAt = 0) => ({
   inputs: 0,
 })
 
-/** A session on a screen without a browser, with a world that does as the test says. */
+/** A session on a headless terminal, with a fake world that the test controls. */
 class Desk implements Outside {
   readonly asked: string[] = []
   readonly terminal = new Terminal({ cols: 60, rows: 20, allowProposedApi: true, convertEol: true })
@@ -90,7 +90,7 @@ class Desk implements Outside {
   }
 }
 
-test("a line is run, prints, and the next prompt tells the folder", async () => {
+test("runs a command, prints its output, and shows the new directory in the prompt", async () => {
   const desk = new Desk()
   desk.session.press("cd /tmp\r")
   expect(desk.asked).toEqual(["run cd /tmp in shell-1"])
@@ -100,7 +100,7 @@ test("a line is run, prints, and the next prompt tells the folder", async () => 
   expect(await desk.screen()).toBe("learner@laptop:~$ cd /tmp\none\ntwolearner@laptop:~/web$")
 })
 
-test("what is typed for a command that runs goes to it, line by line, below what it has printed", async () => {
+test("sends typed lines to a running command, and echoes them after its output", async () => {
   const desk = new Desk()
   desk.session.press("read name\r")
   desk.print("Name: ")
@@ -142,7 +142,7 @@ test("an inserted script waits for Enter, and then runs as one command", () => {
   expect(desk.asked).toEqual([`run ${script} in shell-1`])
 })
 
-test("Ctrl-C clears what is written, and interrupts what runs", async () => {
+test("Ctrl-C discards the current line, and interrupts a running command", async () => {
   const desk = new Desk()
   desk.session.press("half\x03sleep 9\r\x03")
   expect(desk.asked).toEqual(["run sleep 9 in shell-1", "interrupt run-1"])
@@ -150,7 +150,7 @@ test("Ctrl-C clears what is written, and interrupts what runs", async () => {
   expect(await desk.screen()).toBe("learner@laptop:~$ half^C\nlearner@laptop:~$ sleep 9\n^C\nlearner@laptop:~$")
 })
 
-test("Tab completes, and lists what there is at the second time", async () => {
+test("Tab completes, and lists the candidates on the second press", async () => {
   const desk = new Desk()
   desk.candidates = [
     { text: "pods", what: "Pod" },
@@ -169,7 +169,7 @@ test("Tab completes, and lists what there is at the second time", async () => {
   expect(desk.session.status.getState().text).toBe("get pods ")
 })
 
-test("an answer to Tab that comes too late is left alone", async () => {
+test("ignores completions that arrive after the line has changed", async () => {
   const desk = new Desk()
   desk.candidates = [{ text: "pods" }]
   desk.session.press("get p\tx")
@@ -177,7 +177,7 @@ test("an answer to Tab that comes too late is left alone", async () => {
   expect(desk.session.status.getState().text).toBe("get px")
 })
 
-test("pasted lines run one after the other; Ctrl-C lets go of the rest", async () => {
+test("runs pasted lines one at a time, and Ctrl-C discards the rest", async () => {
   const desk = new Desk()
   desk.session.press("\x1b[200~one\ntwo\nthree\x1b[201~")
   expect(desk.asked).toEqual(["run one in shell-1"])
@@ -197,7 +197,7 @@ test("Enter during the first pasted line also runs the last one", () => {
   expect(desk.asked).toEqual(["run one in shell-1", "run two in shell-1"])
 })
 
-test("a pasted here-document is one line however long it is, and of a huge paste nothing is taken, with a word", async () => {
+test("treats a pasted here-document of any length as one command, and rejects a huge paste with a message", async () => {
   const desk = new Desk()
   desk.session.press("\x1b[200~cat <<EOF\nit's\nEOF\n\x1b[201~")
   expect(desk.asked).toEqual(["run cat <<EOF\nit's\nEOF in shell-1"])
@@ -211,7 +211,7 @@ test("a pasted here-document is one line however long it is, and of a huge paste
   expect(other.asked).toEqual([`run cat - <<-'EOF'\n${manifest}EOF in shell-1`])
 })
 
-test("a text to be edited waits for the reader, whose answer goes back", async () => {
+test("waits for the user to edit a text, and returns the result to the command", async () => {
   const desk = new Desk()
   desk.session.press("kubectl edit pod web\r")
   desk.hear({ type: "terminal/edit", run: "run-1", name: "web.yaml", text: "kind: Pod" })
@@ -225,7 +225,7 @@ test("a text to be edited waits for the reader, whose answer goes back", async (
   expect(desk.asked.slice(2)).toEqual(["closed the editor", "interrupt run-1"])
 })
 
-test("at another moment the session shows what had happened until then", async () => {
+test("after a seek, shows the output up to that time", async () => {
   const desk = new Desk()
   desk.session.press("one\r")
   desk.print("first\n")
@@ -238,7 +238,7 @@ test("at another moment the session shows what had happened until then", async (
   desk.session.press("half")
   const whole = "learner@laptop:~$ one\nfirst\nlearner@laptop:~$ two\nsecond\nlearner@laptop:/etc$ half"
   expect(await desk.screen()).toBe(whole)
-  // What comes with the picture of an earlier moment was printed before that was chosen.
+  // Output that arrives with the frame of an earlier time was printed before the seek.
   desk.print("late\n")
   desk.at(250)
   expect(await desk.screen()).toBe("learner@laptop:~$ one\nfirst\nlearner@laptop:~$ half")
@@ -246,7 +246,7 @@ test("at another moment the session shows what had happened until then", async (
   expect(await desk.screen()).toBe("learner@laptop:~$ half")
   desk.at(300)
   expect(await desk.screen()).toBe(whole.replace("second\n", "second\nlate\n"))
-  // A line that is entered in the past begins a branch, of which the page hears a little later.
+  // A command entered in the past forks a branch, which the page learns of slightly later.
   desk.at(250)
   desk.session.press("\r")
   desk.at(260, 2)
@@ -260,7 +260,7 @@ test("at another moment the session shows what had happened until then", async (
   expect(await desk.screen()).toBe(whole.replace("second\n", "second\nlate\n").replace("half", "").trimEnd())
 })
 
-test("a shell on a machine that loses its power begins again at home, and says so", async () => {
+test("restarts in the home directory with a message when its machine loses power", async () => {
   const desk = new Desk("node-1")
   desk.session.press("cd /etc\r")
   desk.end(0, "/etc")
@@ -269,7 +269,7 @@ test("a shell on a machine that loses its power begins again at home, and says s
   expect(await desk.screen()).toBe("root@node-1:~# cd /etc\nroot@node-1:/etc# sleep 9\n(no power)\nroot@node-1:~#")
 })
 
-test("what was given up for another moment is interrupted there, before the next line", () => {
+test("interrupts a command that a seek abandoned before it runs the next one", () => {
   const desk = new Desk()
   desk.session.press("sleep 100\r")
   desk.end(130)
@@ -277,7 +277,7 @@ test("what was given up for another moment is interrupted there, before the next
   expect(desk.asked).toEqual(["run sleep 100 in shell-1", "interrupt run-1", "interrupt run-1", "run next in shell-1"])
 })
 
-test("a session that is shown again shows all of it, and what is half written", async () => {
+test("restores the output and the unfinished line when reattached", async () => {
   const desk = new Desk()
   desk.session.press("one\r")
   desk.print("first\n")
@@ -289,7 +289,7 @@ test("a session that is shown again shows all of it, and what is half written", 
   expect(await desk.screen()).toBe("learner@laptop:~$ one\nfirst\nmore\nlearner@laptop:~$ half")
 })
 
-test("who leaves the last shell gets a new one, at home", async () => {
+test("starts a new shell in the home directory when the last one exits", async () => {
   const desk = new Desk("node-1")
   desk.session.press("cd /etc\r")
   desk.end(0, "/etc")
@@ -299,7 +299,7 @@ test("who leaves the last shell gets a new one, at home", async () => {
   expect(await desk.screen()).toBe("root@node-1:~# cd /etc\nroot@node-1:/etc# exit\nroot@node-1:~# pwd")
 })
 
-test("earlier lines come back with the arrow, in a new session too", () => {
+test("recalls earlier commands with the up arrow, even in a new session", () => {
   const history = new History("shared")
   const desk = new Desk(undefined, history)
   desk.session.press("kubectl get pods\r")
@@ -309,7 +309,7 @@ test("earlier lines come back with the arrow, in a new session too", () => {
   expect(other.asked).toEqual(["run kubectl get pods in shell-1"])
 })
 
-test("ten thousand lines of output are all there to be read, as far as the screen keeps them", async () => {
+test("handles ten thousand lines of output, up to the scrollback limit", async () => {
   const desk = new Desk()
   desk.session.press("seq 10000\r")
   for (let i = 0; i < 10; i++) desk.print(Array.from({ length: 1_000 }, (_, j) => `${i * 1_000 + j}\n`).join(""))

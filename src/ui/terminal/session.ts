@@ -13,14 +13,16 @@ import type { Mode, Outside, Screen, SessionStatus } from "./session-contract.ts
 import { Transcript, type Entry } from "./transcript.ts"
 import { textWidth } from "./width.ts"
 
-/** Much that is pasted is a manifest, and one of that size belongs in a file. */
+/** The limits of a paste. Most large pastes are manifests, and one of this size belongs in a file. */
 export const pasteMax = { characters: lineMax, lines: 5_000 } as const
-/** A program that ends in a hurry leaves the screen as it was: plain letters again, a cursor to be seen, and pastes that say that they are. */
+/**
+ * Undoes modes that an interrupted program may leave: resets attributes, shows the cursor and enables bracketed paste.
+ */
 const calm = "\x1b[!p\x1b[?2004h"
-/** Nothing on the screen, nothing above it. */
+/** Resets the terminal and clears its scrollback. */
 const asNew = "\x1bc"
 const never = micros(Number.MAX_SAFE_INTEGER)
-/** As a shell says of what was interrupted. */
+/** A shell's exit code for an interrupted command. */
 const interruptedExit = 130
 
 /** What another page needs to continue a session in the same cluster. */
@@ -31,7 +33,7 @@ export interface SessionSnapshot {
   readonly line: string
 }
 
-/** A conversation with a shell: lines that are written and run, and what they print. It knows no browser. */
+/** A shell session: line editing, running commands and showing their output. It does not depend on the browser. */
 export class Session {
   readonly status: StoreApi<SessionStatus> = createStore<SessionStatus>()(() => ({
     mode: { type: "ready" },
@@ -50,21 +52,21 @@ export class Session {
   #screen: Screen | undefined
   #line: LineState
   #drawn: Drawn = notDrawn
-  /** Whether the line is on the screen: while something runs, only what is typed for it. */
+  /** Whether the edited line is on the screen. While a command runs, that is only the input typed for it. */
   #lineShown = false
-  /** The end of what was printed last, where no line has ended. */
+  /** The printed text after the last newline. */
   #tail = ""
-  /** Numbers of the transcript's entries that are on the screen. */
+  /** The IDs of the transcript entries on the screen. */
   #shown: number[] = []
-  /** Where the world was when it was looked at last. */
+  /** The world's branch and time at the last update. */
   #told: { readonly branch: number; readonly now: Micros }
-  /** Whether some of what was shown on this branch is yet to come. */
+  /** Whether this branch has transcript entries after the current time. */
   #more = false
-  /** Pasted lines that wait for their turn. */
+  /** Pasted lines that have not been entered yet. */
   #waiting: string[] = []
-  /** Whether the reader interrupted what runs. */
+  /** Whether the user interrupted the running command. */
   #stopping = false
-  /** What was given up because another moment was chosen: it may run there, and hold the shell. */
+  /** A command that a seek abandoned. It may still be running at the new time, and occupy the shell. */
   #left: string | undefined
 
   constructor(outside: Outside, history: History, host?: string) {
@@ -85,7 +87,7 @@ export class Session {
     return promptOf(this.host, this.#directory)
   }
 
-  /** Shows the session on a screen that is as new. */
+  /** Attaches the session to a screen, and redraws it from scratch. */
   attach(screen: Screen): void {
     this.#screen = screen
     this.#drawAll(this.#look())
@@ -114,10 +116,10 @@ export class Session {
     this.#screen = undefined
   }
 
-  /** Takes what a terminal's keyboard sends. */
+  /** Handles keyboard input from the terminal. */
   press(data: string): void {
     for (const key of keysOf(data)) {
-      // While pasted lines wait for their turn, Enter completes the last of them.
+      // While pasted lines are queued, Enter completes the last of them.
       const completesPaste =
         key.type === "press" && key.name === "enter" && this.#line.text === "" && this.#waiting.at(-1)
       if (completesPaste) this.#waiting.push("")
@@ -125,26 +127,26 @@ export class Session {
     }
   }
 
-  /** Another text takes the place of what is being written: a field that is no screen was written in. */
+  /** Replaces the line being edited, as when the native input changes. */
   write(text: string, cursor: number): void {
     this.#line = { ...newLine(this.#history.lines), text, cursor }
     this.#draw()
   }
 
-  /** Runs a line as if it had been written and entered; not while another one runs. */
+  /** Runs a line as if it had been typed and entered. Does nothing while a command runs. */
   enter(text: string): void {
     if (this.#mode.type !== "ready") return
     this.write(text, text.length)
     this.#take({ type: "press", name: "enter" })
   }
 
-  /** The reader gives up what the editor was to write. */
+  /** Cancels the edit that a command is waiting for. */
   cancelEdit(): void {
     const mode = this.#mode
     if (mode.type === "editing") mode.close()
   }
 
-  /** Takes the line off the screen while that changes its size, and draws it again. */
+  /** Erases the line before the screen is resized, and redraws it afterwards. */
   readonly resized = {
     before: (): void => this.#erase(),
     after: (columns: number, rows: number): void => {
@@ -153,28 +155,32 @@ export class Session {
     },
   }
 
-  /** The session is closed: what runs in it ends, as with its window. */
+  /** Closes the session and ends its running command, like closing a terminal window. */
   leave(): void {
     const mode = this.#mode
     if (mode.type === "editing") mode.close()
     if (mode.type !== "ready") this.#hangUp(mode.run)
   }
 
-  /** Ends a line, and not only what it runs in a container: that takes the first interrupt, and who has not answered does not keep kubectl from the second. */
+  /**
+   * Ends a command with two interrupts. The first goes to what it runs in a container; the second ends kubectl even if
+   * that did not respond.
+   */
   #hangUp(run: string): void {
     this.#outside.interrupt(run)
     this.#outside.interrupt(run)
   }
 
-  /** The world has got to another moment, or shows another one. */
+  /** Updates the screen after the world has advanced or moved to another time. */
   moved(): void {
     const { branch, now, branches } = this.#outside.moment()
     const on = branch === this.#told.branch && now >= this.#told.now
-    // What came with the picture of an earlier moment was printed before that was chosen.
+    // Output that arrived with the frame of an earlier time was printed before the seek.
     if (now < this.#told.now) this.#transcript.stamp(this.#told.branch, this.#told.now)
     else this.#transcript.stamp(branch, now)
     this.#told = { branch, now }
-    // A branch that has just begun is told of a little later; where nothing is yet to come nothing can have changed.
+    // A new branch reaches the timeline slightly later. While time advances with no future entries, nothing can have
+    // changed.
     if ((on && !this.#more) || !branches.some(({ id }) => id === branch)) return
     const seen = this.#look()
     const known = this.#shown.length <= seen.length && this.#shown.every((id, i) => seen[i]?.id === id)
@@ -186,7 +192,7 @@ export class Session {
     this.#draw()
   }
 
-  /** What the session has shown up to where the world is. */
+  /** The transcript entries up to the world's current time. */
   #look(): readonly Entry[] {
     const { branch, now, branches } = this.#outside.moment()
     const seen = this.#transcript.upTo(branch, now, branches)
@@ -209,7 +215,7 @@ export class Session {
     this.#draw()
   }
 
-  /** Shows a text that belongs to what has happened. */
+  /** Prints text and records it in the transcript. */
   #tell(text: string, directory?: string): void {
     this.#shown.push(
       this.#transcript.add(text, this.#outside.moment().branch, directory === undefined ? {} : { directory }),
@@ -224,7 +230,7 @@ export class Session {
     this.#erase()
     this.#screen?.write((again ? tail : "") + text)
     const end = (tail + text).slice((tail + text).lastIndexOf("\n") + 1)
-    // What moves the cursor leaves no tail that a line could be drawn after.
+    // After control characters the cursor's position is unknown, so there is no tail to draw the line after.
     this.#tail = /\p{Cc}/u.test(end) ? "" : end
     if (again) this.#draw()
   }
@@ -235,7 +241,9 @@ export class Session {
     this.#drawn = notDrawn
   }
 
-  /** Draws what is being written; while something runs there is no prompt, and nothing to draw until something is typed. */
+  /**
+   * Draws the line being edited. While a command runs there is no prompt, and nothing is drawn until the user types.
+   */
   #draw(): void {
     const { mode, text, cursor } = this.status.getState()
     if (text !== this.#line.text || cursor !== this.#line.cursor)
@@ -267,7 +275,7 @@ export class Session {
     this.#draw()
   }
 
-  /** The line as it was stays on the screen; what comes next begins below it. */
+  /** Commits the line to the screen and the transcript, and moves below it. */
   #leave(line: LineState, sign = ""): void {
     this.#line = { ...line, cursor: line.text.length, search: undefined, text: line.text + sign }
     this.#draw()
@@ -370,7 +378,7 @@ export class Session {
     this.#next()
   }
 
-  /** A file from someone else's recording could name any URL, so only hosts that the user typed here are contacted. */
+  /** A file from another user's recording could name any URL, so only hosts that the user typed here are contacted. */
   async #download(run: string, line: string, url: string): Promise<void> {
     const host = URL.parse(url)?.host
     const result = host && this.#typedHosts.has(host) ? await this.#outside.download(url) : undefined
@@ -410,7 +418,7 @@ export class Session {
     this.#over()
   }
 
-  /** The shell was left: the session ends, or begins with a new one. */
+  /** Handles the shell's exit: closes the session, or starts a new shell. */
   #over(): void {
     if (this.#outside.close()) return
     this.#shell = this.#outside.newShell()
@@ -448,7 +456,7 @@ export class Session {
     this.#draw()
   }
 
-  /** Says something about the line that is being written, below it, and draws it again under that. */
+  /** Prints a message below the line being edited, and keeps the line for redrawing under it. */
   #below(text: string): void {
     const line = this.#line
     this.#leave(line)
@@ -456,7 +464,10 @@ export class Session {
     this.#tell(text)
   }
 
-  /** Pasted lines run one after the other; the last one, which no line end closes, is left to be entered. Of too many none is taken: half a script does what nobody wants. */
+  /**
+   * Runs pasted lines one at a time. A last line without a newline waits for Enter. An oversized paste is rejected
+   * whole, since half a script could do harm.
+   */
   #paste(text: string): void {
     const lines =
       text.length > pasteMax.characters ? [] : text.replaceAll("\r\n", "\n").replaceAll("\r", "\n").split("\n")
@@ -473,7 +484,7 @@ export class Session {
     while (this.#mode.type === "ready" && this.#waiting.length > 0) this.#typeLine()
   }
 
-  /** A paste while something runs is for what runs, as it is when it is typed. */
+  /** A paste during a command is input for that command, as typed text would be. */
   #typeWaiting(): void {
     while (this.#mode.type !== "ready" && this.#waiting.length > 0) this.#typeLine()
   }

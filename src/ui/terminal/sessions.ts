@@ -12,7 +12,7 @@ import { closeShell, places, type Place } from "./tabs.ts"
 const sessions = new Map<string, Session>()
 const histories = new Map<string, History>()
 
-/** The conversation of a place, begun when it is first looked at. */
+/** A tab's session, created on first use. */
 export function sessionOf({ id, host }: Place): Session {
   const known = sessions.get(id)
   if (known) return known
@@ -63,7 +63,7 @@ const outsideOf = (id: string, host: string | undefined): Outside => ({
   },
 })
 
-/** Keeps the sessions at the world's moment, and lets go of those whose place was closed. */
+/** Keeps the sessions in sync with the world's time, and closes those whose tab was closed. */
 export function keepSessions(): void {
   onFrame(() => {
     for (const session of sessions.values()) session.moved()

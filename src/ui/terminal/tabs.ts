@@ -4,24 +4,24 @@ import { world } from "../engine/world.ts"
 import { showTab } from "../state/settings.ts"
 import { typedAhead } from "../typed-ahead.ts"
 
-/** A place in the terminal: a shell on the laptop or on a node, or the list of what the page's own buttons ran. */
+/** A terminal tab: a shell on the laptop or on a node, or the list of commands that the UI ran. */
 export interface Place {
   readonly id: string
   readonly type: "laptop" | "node" | "page"
   /** The node's machine. */
   readonly host: string | undefined
-  /** Counted from 1 among the shells of one machine. */
+  /** The shell's number on its machine, starting at 1. */
   readonly number: number
 }
 
 interface Places {
   readonly places: readonly Place[]
   readonly shown: string
-  /** Counts up when the place that is shown should take the keyboard's focus. */
+  /** Incremented whenever the active tab should take keyboard focus. */
   readonly wanted: number
 }
 
-/** So many shells may be open at once. */
+/** The most shells open at once. */
 export const shellsMax = 8
 
 let made = 0
@@ -41,13 +41,13 @@ export const places = createStore<Places>()(() => ({ ...begin(), wanted: 0 }))
 
 export const usePlaces = <T>(select: (state: Places) => T): T => useStore(places, select)
 
-/** Another place takes the focus; the reader came to type. */
+/** Activates a tab and focuses it for typing. */
 export function showPlace(id: string): void {
   typedAhead.begin()
   places.setState(({ wanted }) => ({ shown: id, wanted: wanted + 1 }))
 }
 
-/** A further shell, on the laptop or on a node. Does nothing where too many are open. */
+/** Opens another shell on the laptop or on a node. Does nothing if too many are open. */
 export function openShell(host?: string): void {
   const { places: all } = places.getState()
   const alike = all.filter((each) => each.host === host && each.type !== "page")
@@ -61,11 +61,11 @@ export function openShell(host?: string): void {
   showPlace(next.id)
 }
 
-/** Whether a shell may be closed: one on the laptop stays. */
+/** Whether a shell can be closed. The laptop's last one cannot. */
 export const isExtra = ({ type }: Place, all: readonly Place[]): boolean =>
   type === "node" || (type === "laptop" && all.filter((each) => each.type === "laptop").length > 1)
 
-/** Closes a shell, and shows its neighbour. False where it is the laptop's last. */
+/** Closes a shell and activates its neighbour. False for the laptop's last shell. */
 export function closeShell(id: string): boolean {
   const { places: all, shown } = places.getState()
   const at = all.findIndex((each) => each.id === id)
@@ -76,7 +76,7 @@ export function closeShell(id: string): boolean {
   return true
 }
 
-/** Opens the terminal where the reader left it: at a shell. */
+/** Opens the terminal at the shell that was used last. */
 export function openTerminal(): void {
   const { places: all, shown } = places.getState()
   const shell = all.find(({ id, type }) => id === shown && type !== "page") ?? all[0]
@@ -99,14 +99,14 @@ export function showShellOn(host: string | undefined): void {
   else openShell(host)
 }
 
-/** Opens the list of what the page's buttons ran. */
+/** Opens the list of commands that the UI ran. */
 export function openCommands(): void {
   const page = places.getState().places.find(({ type }) => type === "page")
   showTab("terminal")
   if (page) places.setState({ shown: page.id })
 }
 
-// Another world's machines have no shells yet.
+// A new world starts with the default tabs.
 world.subscribe((state, before) => {
   if (state.booted !== before.booted && before.booted) places.setState(begin())
 })

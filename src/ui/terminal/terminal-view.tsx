@@ -16,7 +16,7 @@ import type { XtermScreen } from "./xterm-screen.ts"
 keepSessions()
 places.subscribe(closedScreens)
 
-/** Shells on the laptop and on nodes, and what the page's own buttons ran. */
+/** The terminal: shells on the laptop and on nodes, and the commands that the UI ran. */
 export function TerminalView() {
   const all = usePlaces((state) => state.places)
   const shown = usePlaces((state) => state.shown)
@@ -70,7 +70,7 @@ function Shell({ place }: { readonly place: Place }) {
   }, [screen, wanted, plain, session])
 
   return (
-    // React Flow takes the space bar from whatever is not marked so.
+    // React Flow captures the space bar unless an element has the `nokey` class.
     <section
       aria-label={t("terminal>title")}
       aria-describedby="terminal-hint"
@@ -107,7 +107,7 @@ function Shell({ place }: { readonly place: Place }) {
 
 const coarse = matchMedia("(pointer: coarse)")
 
-/** Whether fingers write here: a terminal's keyboard is none for them. */
+/** Whether this is a touch device, on which xterm's keyboard input does not work well. */
 function useCoarse(): boolean {
   const [is, setIs] = useState(coarse.matches)
   useEffect(() => {

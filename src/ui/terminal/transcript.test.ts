@@ -44,7 +44,7 @@ test.each([
   ).toBe(text)
 })
 
-test("what no picture has dated yet is the newest", () => {
+test("treats entries without a time as the newest", () => {
   const transcript = filled()
   transcript.add("new", 1)
   expect(
@@ -55,7 +55,7 @@ test("what no picture has dated yet is the newest", () => {
   ).toBe("anew")
 })
 
-test("a session keeps a million characters, the newest", () => {
+test("keeps only the newest million characters", () => {
   const transcript = new Transcript()
   for (let i = 0; i < 30; i++) transcript.add(`${i} ${"x".repeat(50_000)}`, 1)
   const kept = transcript.upTo(1, micros(0), branches)

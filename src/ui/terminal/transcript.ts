@@ -1,23 +1,23 @@
 import { micros, type Micros } from "../../base/time.ts"
 import type { BranchView } from "../../protocol/time.ts"
 
-/** Something that a session has shown. */
+/** A piece of a session's output or input. */
 export interface Entry {
   readonly id: number
   readonly text: string
-  /** The folder that the shell is in from here on, where this changed it. */
+  /** The shell's new directory, if this entry changed it. */
   readonly directory?: string | undefined
   readonly branch: number
-  /** When in the world's time; undefined until a picture tells. */
+  /** Its simulated time; undefined until the next frame supplies it. */
   readonly at: Micros | undefined
-  /** What is entered happens after this moment. */
+  /** For an entered command, the time after which it takes effect. */
   readonly after: Micros
 }
 
-/** So many characters of a session are kept, oldest let go first. */
+/** The most characters retained per session. The oldest are dropped first. */
 const charactersMax = 1_000_000
 
-/** What a session has shown, in order: of every branch, each part at its moment. */
+/** Everything that a session has shown, in order and across all branches, each entry with its time. */
 export class Transcript {
   #entries: Entry[] = []
   #characters = 0
@@ -33,7 +33,7 @@ export class Transcript {
     this.#next = (entries.at(-1)?.id ?? 0) + 1
   }
 
-  /** Gives the entry's number. `after`: the moment after which it happens, where no picture can have told of it yet. */
+  /** Adds an entry and returns its ID. With `after`, only a frame later than that time can stamp it. */
   add(
     text: string,
     branch: number,
@@ -46,7 +46,10 @@ export class Transcript {
     return this.#next++
   }
 
-  /** The world has got to this moment: what was shown since it was told last lies there. A change of the past lies on the branch that it began. */
+  /**
+   * Stamps the new entries with the world's current branch and time. A command entered in the past belongs to the
+   * branch that it forked.
+   */
   stamp(branch: number, at: Micros): void {
     for (let i = this.#entries.length - 1; i >= 0 && this.#entries[i]?.at === undefined; i--) {
       const entry = this.#entries[i] as Entry
@@ -54,7 +57,7 @@ export class Transcript {
     }
   }
 
-  /** What had been shown at a moment of a branch: of its parents what lies before the fork. */
+  /** The entries visible at a time on a branch, including those of its ancestors before each fork. */
   upTo(branch: number, now: Micros, branches: readonly BranchView[]): readonly Entry[] {
     const until = new Map<number, number>()
     let limit: number = now

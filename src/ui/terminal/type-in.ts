@@ -1,7 +1,10 @@
 import { sessionOf } from "./sessions.ts"
 import { openTerminal, places } from "./tabs.ts"
 
-/** Types a text into the shell that the reader left last, in the place of what stood on its line: to be read there, and entered. Lines before the last one are entered, unless the text is a script. */
+/**
+ * Replaces the line of the last used shell with a text, ready for Enter. Lines before the last one run at once, unless
+ * the text is a script.
+ */
 export function typeInTerminal(text: string, isScript = false): void {
   openTerminal()
   const { places: all, shown } = places.getState()

@@ -2,8 +2,9 @@ import type { IUnicodeVersionProvider } from "@xterm/xterm"
 import { characterWidth } from "./width.ts"
 
 /**
- * Tells the screen how wide characters are, as the line editor counts them. A property holds, from its lowest bit: whether the character
- * joins the one before it, and the width of both.
+ * Gives xterm the same character widths that the line editor uses. In a property, the lowest bit is whether the
+ * character
+ * joins the previous one, and the bits above it are their combined width.
  */
 export const widths: IUnicodeVersionProvider = {
   version: "orrery",

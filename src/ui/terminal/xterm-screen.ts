@@ -12,25 +12,25 @@ import { textWidth } from "./width.ts"
 import { widths } from "./width-of-screen.ts"
 import { copyText } from "../platform/clipboard.ts"
 
-/** What the page does for a screen. */
+/** The callbacks that a screen needs from the page. */
 export interface Page {
   names(): Names
   choose(key: string): void
   openSearch(): void
-  /** Moves the focus to where its owner came from; false where that is nowhere. */
+  /** Returns focus to where the user came from; false if there is no such place. */
   leave(): boolean
 }
 
 const font = '"JetBrains Mono Variable", ui-monospace, monospace'
-/** More is kept by the session; this is what can be scrolled back to. */
+/** The lines of scrollback. The session retains more. */
 const scrollback = 5_000
-/** Of what is named near the bottom, so many are offered. */
+/** The most recently printed objects that are offered. */
 const namedMax = 40
-/** Pages of public sites alone: what the cluster's addresses say is nothing for a browser. */
+/** Only public sites become links, since a browser cannot open the cluster's addresses. */
 const webAddress =
   /https:\/\/[a-z0-9-]+(?:\.[a-z0-9-]+)*\.(?:com|org|io|dev|net)(?::\d+)?(?:\/[^\s"'<>]*[^\s"'<>.,;:)])?/
 
-/** A session on a screen of xterm, which keeps its element while the page shows something else. */
+/** Shows a session in xterm. It keeps its element while the page shows something else. */
 export class XtermScreen {
   readonly element: HTMLElement
   readonly search = new SearchAddon()
@@ -40,7 +40,7 @@ export class XtermScreen {
   readonly #page: Page
   readonly #endColours: () => void
   readonly #sizes = new ResizeObserver(() => this.#resize())
-  /** Whether Escape was pressed last: Tab leaves then. */
+  /** Whether the last key was Escape, after which Tab moves focus out. */
   #leaving = false
 
   constructor(session: Session, page: Page, document: Document, reads: boolean, label: string) {
@@ -84,7 +84,7 @@ export class XtermScreen {
     })
   }
 
-  /** Shows the screen in a part of the page. */
+  /** Attaches the screen to a parent element. */
   mount(parent: HTMLElement): void {
     parent.append(this.element)
     this.#resize()
@@ -94,7 +94,7 @@ export class XtermScreen {
     this.#terminal.focus()
   }
 
-  /** Whether a screen reader is spoken to. */
+  /** Turns screen reader mode on or off. */
   read(on: boolean): void {
     this.#terminal.options.screenReaderMode = on
   }
@@ -107,7 +107,7 @@ export class XtermScreen {
     this.element.remove()
   }
 
-  /** The text of what can be scrolled to, for tests and for whoever copies all of it. */
+  /** The text of the whole scrollback, for tests and copying. */
   text(): string {
     const { length } = this.#terminal.buffer.active
     return Array.from({ length }, (_, row) => this.#lineAt(row))
@@ -116,7 +116,7 @@ export class XtermScreen {
       .trimEnd()
   }
 
-  /** What is named lately, newest first, with its key: for who has no pointer. */
+  /** The objects named in recent output, newest first, for selecting them without a pointer. */
   named(): readonly { readonly name: string; readonly key: string }[] {
     const found = new Map<string, string>()
     const names = this.#page.names()
@@ -129,7 +129,7 @@ export class XtermScreen {
     return Array.from(found, ([key, name]) => ({ key, name }))
   }
 
-  /** While the size changes what is being written is off the screen: how it breaks depends on it. */
+  /** The line being edited is erased during a resize, because its wrapping depends on the size. */
   #resize(): void {
     const size = this.element.isConnected && this.element.clientWidth > 0 ? this.#fit.proposeDimensions() : undefined
     if (!size || Number.isNaN(size.cols) || (size.cols === this.#terminal.cols && size.rows === this.#terminal.rows))
@@ -141,14 +141,17 @@ export class XtermScreen {
     })
   }
 
-  /** xterm would have the browser lay the text out in a field of its own, too, which takes seconds for a megabyte. */
+  /**
+   * Handles pastes directly. xterm would also lay the text out in its hidden textarea, which takes seconds for a
+   * megabyte.
+   */
   #pastes(event: ClipboardEvent): void {
     event.preventDefault()
     event.stopPropagation()
     this.#terminal.paste((event.clipboardData?.getData("text/plain") ?? "").slice(0, pasteMax.characters + 1))
   }
 
-  /** Whether the screen takes a key; what it leaves is the browser's. */
+  /** Whether xterm should handle a key. Otherwise it is left to the browser. */
   #hears(event: KeyboardEvent): boolean {
     if (event.type !== "keydown") return true
     const control = event.ctrlKey || event.metaKey
@@ -170,11 +173,11 @@ export class XtermScreen {
       this.#terminal.clearSelection()
       return false
     }
-    // The browser pastes by itself, and asks nobody for leave.
+    // Let the browser paste, which needs no clipboard permission.
     return !(event.ctrlKey && key === "v")
   }
 
-  /** A line that begins in this row, with all rows into which it breaks; undefined where a row only goes on. */
+  /** The line that starts in this row, including its wrapped rows; undefined for a continuation row. */
   #lineAt(row: number): string | undefined {
     const { active } = this.#terminal.buffer
     const line = active.getLine(row)

@@ -7,7 +7,7 @@ export const rowPixels = 44
 const width = 120
 const inset = 8
 
-/** The branches as lines along one time, each leaving the one that it came from where it was forked. */
+/** Draws the branches as lanes on one time axis, each leaving its parent at its fork point. */
 export function BranchLanes({ rows }: { readonly rows: readonly BranchRow[] }) {
   const t = useText()
   const shown = useWorld((state) => state.branch)

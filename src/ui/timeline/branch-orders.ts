@@ -3,7 +3,7 @@ import type { BranchView } from "../../protocol/time.ts"
 import { seek } from "../engine/connection.ts"
 import { inHistory, world } from "../engine/world.ts"
 
-/** Shows another branch: at the moment that is shown where that is history, else at its own latest one. */
+/** Switches to another branch: at the current time if that is in the past, or else at the branch's end. */
 export function showBranch({ id, end }: BranchView): void {
   const state = world.getState()
   seek(inHistory(state) ? micros(Math.min(state.now, end)) : end, id)

@@ -12,7 +12,7 @@ const branch = (id: number, parent: number | undefined, forkedAt: number): Branc
   inputs: 0,
 })
 
-test("branches stand below the one that they came from, and those of a deleted one at the edge", () => {
+test("lists each branch below its parent, and those of a deleted parent at the top level", () => {
   const rows = branchRows([
     branch(1, undefined, 0),
     branch(2, 1, 50),

@@ -1,14 +1,14 @@
 import type { BranchView } from "../../protocol/time.ts"
 
-/** A branch and how deep it lies below the first one. */
+/** A branch and its depth in the tree. */
 export interface BranchRow {
   readonly branch: BranchView
   readonly depth: number
-  /** The row of its parent; undefined where that is gone, or there is none. */
+  /** The row of its parent; undefined if it has none or that was deleted. */
   readonly parent: number | undefined
 }
 
-/** Each branch below the one that it came from; siblings in the order of their forks. */
+/** Orders the branches as a tree, with siblings sorted by fork time. */
 export function branchRows(branches: readonly BranchView[]): readonly BranchRow[] {
   const ids = new Set(branches.map(({ id }) => id))
   const rows: BranchRow[] = []

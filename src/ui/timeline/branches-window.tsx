@@ -13,7 +13,7 @@ import { showBranch } from "./branch-orders.ts"
 import { BranchLanes, rowPixels } from "./branch-lanes.tsx"
 import { branchRows, type BranchRow } from "./branch-tree.ts"
 
-/** All branches of time, above the row that they belong to. */
+/** The list of branches, shown above the timeline. */
 export function BranchesWindow({ button }: { readonly button: HTMLElement }) {
   const t = useText()
   const count = useWorld(({ timeline }) => timeline?.branches.length ?? 0)
@@ -171,7 +171,7 @@ function RowButtons({
       {!shown && asked && (
         <button
           type="button"
-          // oxlint-disable-next-line jsx-a11y/no-autofocus -- it takes the place of the button that was pressed
+          // oxlint-disable-next-line jsx-a11y/no-autofocus -- it replaces the button that had focus
           autoFocus
           className="rounded px-1.5 py-1 text-small font-medium text-failed hover:bg-hover"
           onClick={() => deleteBranch(id)}
@@ -210,7 +210,7 @@ function NameField({
   return (
     <>
       <input
-        // oxlint-disable-next-line jsx-a11y/no-autofocus -- it takes the place of the button that was pressed
+        // oxlint-disable-next-line jsx-a11y/no-autofocus -- it replaces the button that had focus
         autoFocus
         value={text}
         maxLength={60}

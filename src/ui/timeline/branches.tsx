@@ -8,7 +8,7 @@ import { barButton } from "../widgets/bar-button.tsx"
 
 const BranchesWindow = late(async () => (await import("./branches-window.tsx")).BranchesWindow)
 
-/** Which branch is shown, and the way to all of them. */
+/** The button that shows the current branch and opens the list of all. */
 export function Branches() {
   const t = useText()
   const [button, setButton] = useState<HTMLElement | null>(null)

@@ -1,12 +1,12 @@
 import type { Micros } from "../../base/time.ts"
 import type { TimelineView } from "../../protocol/time.ts"
 
-/** A bar of so many pixels, so that there is an eye for it. */
+/** The width of a bar, wide enough to be visible. */
 const barPixels = 4
 
 /**
- * How much happened along the line as heights of bars from 0 to 1. Heights grow with the square root: a rollout makes a hundred times
- * what a quiet minute makes, and both are to be seen.
+ * The activity along the timeline, as bar heights from 0 to 1. Heights follow the square root, because a rollout writes
+ * a hundred times as much as an idle minute and both should be visible.
  */
 export function densityOf(
   { widthMicros, counts }: TimelineView["activity"],
@@ -15,7 +15,7 @@ export function densityOf(
 ): readonly number[] {
   const bars = Array.from({ length: Math.max(1, Math.floor(pixels / barPixels)) }, () => 0)
   counts.forEach((count, i) => {
-    // A stretch that is wider than a bar is spread over those that it covers.
+    // A bucket wider than a bar is spread over the bars that it covers.
     const from = Math.min(bars.length - 1, Math.floor(((i * widthMicros) / span) * bars.length))
     const to = Math.min(bars.length, Math.max(from + 1, Math.round((((i + 1) * widthMicros) / span) * bars.length)))
     for (let bar = from; bar < to; bar++) bars[bar] = (bars[bar] ?? 0) + count / (to - from)

@@ -7,7 +7,7 @@ import { showBranch } from "./branch-orders.ts"
 
 const shownMillis = 10_000
 
-/** A branch has begun: says so, that the first one stays, and leads back to it. */
+/** Announces a new branch, notes that its parent is unchanged, and offers to go back. */
 export function ForkToast() {
   const t = useText()
   const [fresh, dismiss] = useFreshBranch()
@@ -45,7 +45,7 @@ export function ForkToast() {
   )
 }
 
-/** The branch that is shown, for a while after it began before the reader's eyes: those of a world that is opened are not news. */
+/** The current branch, for a while after the user created it. Branches of a newly opened world do not count. */
 function useFreshBranch(): [fresh: BranchView | undefined, dismiss: () => void] {
   const shown = useWorld(({ timeline, branch }) => timeline?.branches.find(({ id }) => id === branch))
   const booted = useWorld((state) => state.booted)

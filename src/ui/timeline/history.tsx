@@ -6,13 +6,13 @@ import { useText } from "../text.ts"
 import { clockText, spanText } from "../time.ts"
 import { continueHere, toPresent } from "./scrub.ts"
 
-/** Whether the reader looks at another moment than the latest; a cluster that is being opened runs up to it. */
+/** Whether the page shows the past. A cluster that is still being replayed does not count. */
 function useHistory(): boolean {
   const isOpening = useKeeping(({ until }) => until !== undefined)
   return useWorld(inHistory) && !isOpening
 }
 
-/** A frame about the diagram while another moment than the latest is shown. */
+/** A border around the diagram while it shows the past. */
 export function HistoryFrame() {
   return useHistory() ? (
     <div
@@ -23,12 +23,12 @@ export function HistoryFrame() {
   ) : null
 }
 
-/** Says that this is history, and the two ways out of it: back, or on from here. */
+/** The banner shown in the past. It offers to return to the present, or to continue from here. */
 export function HistoryBanner() {
   const t = useText()
   const clock = useWorld(({ booted, now }) => clockText(booted?.epochMicros ?? 0, now))
   const ago = useWorld(({ now, end }) => (now < end ? spanText(t, end - now) : ""))
-  // Who was sent back by a lesson is to stay and do better.
+  // After a lesson's rewind the learner should try again from here, so returning is not the primary action.
   const taught = useClassroom(({ lesson }) => lesson !== undefined)
   if (!useHistory()) return null
   const quiet = "border border-on-accent hover:bg-on-accent hover:text-accent"

@@ -8,7 +8,10 @@ const looks: Readonly<Record<Sort, string>> = {
   change: "text-muted",
 }
 
-/** A mark's shape: what the reader wrote a disc, broke a diamond, mended a hollow one; a failure a triangle; all else a stroke. */
+/**
+ * A mark's shape: a disc for the user's write, a diamond for a fault, a hollow diamond for a recovery, a triangle for a
+ * failure, and otherwise a tick.
+ */
 export function MarkSign({ sort, className = "" }: { readonly sort: Sort; readonly className?: string }) {
   return (
     <svg

@@ -14,7 +14,7 @@ const line = (id: number, at: number, tone: Line["tone"], say = ""): Line => ({
   interesting: true,
 })
 
-test("a mark's sort tells what the reader wrote, broke and mended from what failed and what else changed", () => {
+test("classifies marks as writes, faults, recoveries, failures and other changes", () => {
   expect(sortOf(line(1, 0, "learner", "terminal/line"))).toBe("write")
   expect(sortOf(line(1, 0, "learner", "host/crash"))).toBe("fault")
   expect(sortOf(line(1, 0, "learner", "link/heal"))).toBe("mend")
@@ -22,7 +22,7 @@ test("a mark's sort tells what the reader wrote, broke and mended from what fail
   expect(sortOf(line(1, 0, "normal", "node/ready"))).toBe("change")
 })
 
-test("of marks in one place the reader's own is shown, then failures; none is lost and none lies beyond the line", () => {
+test("groups overlapping marks and shows the user's own first, then failures, without losing any or exceeding the track", () => {
   const marks = placed(
     [
       line(1, 10, "learner", "host/crash"),
@@ -42,11 +42,11 @@ test("of marks in one place the reader's own is shown, then failures; none is lo
   ])
 })
 
-test("with more room the same marks stand apart", () => {
+test("separates the same marks on a wider track", () => {
   expect(placed([line(1, 10, "learner"), line(2, 11, "warning")], seconds(100), 1_200)).toHaveLength(2)
 })
 
-test("the marks before and after a moment are not those at it", () => {
+test("the previous and next marks exclude one at the given time", () => {
   const marks = [line(1, 1, "normal"), line(2, 2, "normal"), line(3, 3, "normal")]
   expect([markBefore(marks, seconds(2))?.id, markAfter(marks, seconds(2))?.id]).toEqual([1, 3])
   expect([markBefore(marks, seconds(1)), markAfter(marks, seconds(3))]).toEqual([undefined, undefined])

@@ -2,21 +2,21 @@ import type { Micros } from "../../base/time.ts"
 import type { Line } from "../../protocol/protocol.ts"
 import { placeOf } from "./scale.ts"
 
-/** What a mark stands for: what the reader wrote, broke or mended, what failed, and what else changed. */
+/** A mark's category: the user's write, fault or recovery ("mend"), a failure, or another change. */
 export type Sort = "write" | "fault" | "mend" | "failure" | "change"
 
-/** What is seen first where several marks share a place. */
+/** Which mark is shown where several overlap: the highest rank. */
 const ranks: Readonly<Record<Sort, number>> = { fault: 4, write: 3, mend: 2, failure: 1, change: 0 }
 
-/** Marks closer than this, in pixels, share a place. */
+/** Marks closer than this are grouped. */
 const apartPixels = 11
 
-/** Marks that share a place on the line, oldest first. */
+/** A group of overlapping marks, oldest first. */
 export interface Placed {
-  /** From 0 to 1: where the mark that is shown lies. */
+  /** The position of the mark that is shown, from 0 to 1. */
   readonly at: number
   readonly sort: Sort
-  /** The one that is shown, and that a click leads to. */
+  /** The mark that is shown, and that a click seeks to. */
   readonly line: Line
   readonly lines: readonly Line[]
 }
@@ -30,7 +30,7 @@ const mends: readonly string[] = [
   "play/recovered",
 ]
 
-/** The sort of a line's mark. */
+/** The category of a line's mark. */
 export function sortOf({ tone, say }: Pick<Line, "tone" | "say">): Sort {
   if (tone === "warning") return "failure"
   if (tone === "normal") return "change"
@@ -38,7 +38,7 @@ export function sortOf({ tone, say }: Pick<Line, "tone" | "say">): Sort {
   return /^(host|process|link|fault)\//.test(say) ? "fault" : "write"
 }
 
-/** The marks along a line of so many pixels; of those in one place the reader's own is shown, then failures. */
+/** Groups marks for a track of this width. Each group shows the user's own action if it has one, or else a failure. */
 export function placed(marks: readonly Line[], span: Micros, pixels: number): readonly Placed[] {
   const groups: { from: number; lines: Line[] }[] = []
   for (const line of marks) {
@@ -53,7 +53,7 @@ export function placed(marks: readonly Line[], span: Micros, pixels: number): re
   })
 }
 
-/** The last mark before this moment, or the first one after it. */
+/** The last mark before a time. `markAfter` finds the first one after it. */
 export const markBefore = (marks: readonly Line[], at: Micros): Line | undefined =>
   marks.findLast((line) => line.at < at)
 export const markAfter = (marks: readonly Line[], at: Micros): Line | undefined => marks.find((line) => line.at > at)

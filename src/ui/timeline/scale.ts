@@ -1,9 +1,9 @@
 import { micros, minutes, seconds, type Micros } from "../../base/time.ts"
 
-/** The line of time grows by so much at once, so that it stands still while the present moves along it. */
+/** The track's range grows in steps of this factor, so that it stays still while the present moves along it. */
 const growth = 1.25
 const spanMin = minutes(1)
-/** Between two times that are written below the line, at least so many pixels. */
+/** The least distance between two tick labels. */
 const tickPixelsMin = 72
 
 const tickSteps: readonly Micros[] = [
@@ -22,29 +22,29 @@ const tickSteps: readonly Micros[] = [
   minutes(7_200),
 ]
 
-/** How much time the line is long where the branch has got this far: the present lies in its last fifth. */
+/** The track's time range for a branch that has run until `end`. The present lies in its last fifth. */
 export function spanOf(end: Micros): Micros {
   let span: number = spanMin
   while (span < end * 1.02) span *= growth
   return micros(Math.ceil(span))
 }
 
-/** Where a moment lies along the line, from 0 to 1. */
+/** The position of a time on the track, from 0 to 1. */
 export const placeOf = (at: Micros, span: Micros): number => Math.min(1, Math.max(0, at / span))
 
-/** The moment at a place along the line; never beyond the present. */
+/** The time at a position on the track, no later than the present. */
 export function momentAt(place: number, span: Micros, end: Micros): Micros {
   return micros(Math.round(Math.min(end, Math.max(0, place * span))))
 }
 
-/** Whole times along the line, far enough apart to be written. */
+/** Round times for the ticks, far enough apart to be labelled. */
 export function ticksOf(span: Micros, pixels: number): readonly Micros[] {
   const step = tickSteps.find((each) => (each / span) * pixels >= tickPixelsMin)
   if (step === undefined) return []
   return Array.from({ length: Math.floor(span / step) }, (_, i) => micros((i + 1) * step))
 }
 
-/** The moment that a key leads to; undefined for keys that mean nothing here. */
+/** The time that a key seeks to; undefined for other keys. */
 export function momentOfKey(key: string, shift: boolean, at: Micros, end: Micros): Micros | undefined {
   const held = (moment: number): Micros => micros(Math.min(end, Math.max(0, moment)))
   const small = shift ? seconds(10) : seconds(1)

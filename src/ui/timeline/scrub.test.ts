@@ -48,7 +48,7 @@ const line = (id: number, at: number): Line => ({
   tone: "normal",
   interesting: true,
 })
-/** One picture of the browser: whatever waits for it runs. */
+/** Runs the pending animation frame callbacks. */
 const picture = (): void => pictures.splice(0).forEach((each) => each())
 const timely = (): Order[] =>
   orders.filter(({ type }) => type === "seek" || type === "fork" || type === "pace" || type === "skip")
@@ -63,7 +63,7 @@ beforeEach(() => {
   orders = []
 })
 
-test("a hand that moves asks once a picture, and for the latest moment alone", () => {
+test("scrubbing seeks once per animation frame, to the latest time only", () => {
   for (const second of [90, 80, 70]) scrubTo(seconds(second))
   expect(timely()).toEqual([])
   picture()
@@ -72,7 +72,7 @@ test("a hand that moves asks once a picture, and for the latest moment alone", (
   expect(timely()).toHaveLength(1)
 })
 
-test("the hand stays where it was put until that moment is shown, and while it is held", () => {
+test("the playhead stays at its target until that time is shown, and while it is held", () => {
   grasp(seconds(120))
   scrubTo(seconds(40))
   picture()
@@ -83,7 +83,7 @@ test("the hand stays where it was put until that moment is shown, and while it i
   expect(scrub.getState().moment).toBeUndefined()
 })
 
-test("time that went by before goes by again when the reader comes back to the present, and not if it stood still", () => {
+test("returning to the present resumes playback only if it was playing before", () => {
   scrubTo(seconds(60))
   picture()
   tell({ ...still, playing: false })
@@ -106,7 +106,7 @@ test("time that went by before goes by again when the reader comes back to the p
   expect(timely().map(({ type }) => type)).toEqual(["seek", "seek"])
 })
 
-test("the previous and the next mark are gone to in history; at the present the next one has to come about", () => {
+test("previous and next seek to marks in the past; after the last mark, next skips ahead", () => {
   toPrevious()
   picture()
   tell({ ...still, playing: false, now: seconds(90) })
@@ -125,12 +125,12 @@ test("the previous and the next mark are gone to in history; at the present the 
   expect(timely().at(-1)).toEqual({ type: "skip", to: "interesting" })
 })
 
-test("to continue from here begins a branch, and time goes by in it", () => {
+test("continuing from here forks a branch and resumes playback", () => {
   continueHere()
   expect(timely()).toEqual([{ type: "fork" }, { type: "pace", playing: true, speed: 1 }])
 })
 
-test("in history the list of events ends where one is, while the marks of the whole branch stay", () => {
+test("in the past, the event log ends at the current time, but all marks of the branch remain", () => {
   tell({ ...still, now: seconds(50) })
   expect(linesUpToNow(world.getState()).map(({ id }) => id)).toEqual([1, 2])
   expect(world.getState().marks).toHaveLength(3)
@@ -138,7 +138,7 @@ test("in history the list of events ends where one is, while the marks of the wh
   expect(linesUpToNow(world.getState())).toBe(world.getState().lines)
 })
 
-test("another branch's lines take the place of those before, whose marks are kept to compare with", () => {
+test("switching branches replaces the lines, and keeps the old marks for comparison", () => {
   tell({ ...still, branch: 2, retold: true, lines: [line(11, 10)] })
   expect(world.getState()).toMatchObject({ branch: 2, lines: [{ id: 11 }], marks: [{ id: 11 }] })
   expect(

@@ -5,16 +5,16 @@ import { fork, onFrame, pace, seek, skip } from "../engine/connection.ts"
 import { inHistory, world } from "../engine/world.ts"
 import { markAfter, markBefore } from "./marks.ts"
 
-/** Where the hand is on the line of time. The picture follows it, a little later. */
+/** The position of the playhead while scrubbing. The diagram follows it slightly later. */
 interface Scrub {
-  /** The moment that was asked for last; undefined once it is shown. */
+  /** The time requested last; undefined once it is shown. */
   readonly moment: Micros | undefined
   readonly dragging: boolean
-  /** How long the line was when the hand took hold: it stands still until it lets go. */
+  /** The track's range when the drag began. It stays fixed until the drag ends. */
   readonly held: Micros | undefined
 }
 
-/** An answer that was under way, and the one after it. */
+/** The most frames to wait for a seek: one that was already in flight, and the next. */
 const framesMost = 2
 
 export const scrub = createStore<Scrub>()(() => ({ moment: undefined, dragging: false, held: undefined }))
@@ -23,13 +23,13 @@ export const useScrub = <T>(select: (state: Scrub) => T): T => useStore(scrub, s
 
 let waits = false
 let framesLeft = 0
-/** Whether time went by when the reader left the present. */
+/** Whether it was playing when the user left the present. */
 let ran = false
 
-/** Asks for another moment: once a picture at most, and the latest wins. */
+/** Seeks to a time, at most once per animation frame. The latest call wins. */
 export function scrubTo(moment: Micros): void {
   const { playing, skipping } = world.getState()
-  // The engine stops before it shows another moment: what is asked on the way there starts from a world that only seems to rest.
+  // A seek pauses the engine, so only the first call sees whether it was really playing.
   if (!inHistory(world.getState()) && scrub.getState().moment === undefined) ran = playing || skipping
   scrub.setState({ moment })
   if (waits) return
@@ -45,7 +45,7 @@ export function scrubTo(moment: Micros): void {
 export const grasp = (held: Micros): void => scrub.setState({ dragging: true, held })
 export const letGo = (): void => scrub.setState({ dragging: false, held: undefined })
 
-/** Where the hand is, or else what is shown. */
+/** The scrub target, or else the current time. */
 export const shownMoment = (): Micros => scrub.getState().moment ?? world.getState().now
 
 onFrame(() => {
@@ -55,14 +55,14 @@ onFrame(() => {
   if (framesLeft <= 0 || world.getState().now === moment) scrub.setState({ moment: undefined })
 })
 
-/** Back to the latest moment of this branch; time goes by again if it did when the reader left. */
+/** Returns to the end of this branch, and resumes playback if it was playing before. */
 export function toPresent(): void {
   const { end, speed } = world.getState()
   scrubTo(end)
   if (ran) requestAnimationFrame(() => pace(true, speed))
 }
 
-/** A new branch from the moment that is shown, and time goes by in it. */
+/** Forks a branch at the current time and resumes playback. */
 export function continueHere(): void {
   fork()
   pace(true, world.getState().speed)
@@ -73,7 +73,7 @@ export function toPrevious(): void {
   scrubTo(mark?.at ?? micros(0))
 }
 
-/** In history to the next mark; from the last one, and in the present, on until something comes. */
+/** Seeks to the next mark. After the last one, or in the present, skips to the next interesting event. */
 export function toNext(): void {
   const mark = inHistory(world.getState()) ? markAfter(world.getState().marks, shownMoment()) : undefined
   if (mark) scrubTo(mark.at)

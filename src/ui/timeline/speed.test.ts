@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { realTime, speedAway, speedIndex, speeds, speedText } from "./speed.ts"
 
-test("speeds go from a thousandth to a thousand, evenly, and are held at both ends", () => {
+test("speeds range evenly from 1/1,000 to 1,000, and are clamped at both ends", () => {
   expect([speedText(speeds[0] ?? 0), speedText(speeds[realTime] ?? 0), speedText(speeds.at(-1) ?? 0)]).toEqual([
     "1/1,000×",
     "1×",

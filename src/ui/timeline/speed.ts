@@ -1,4 +1,4 @@
-/** Speeds in model seconds per wall second, slowest first: three to a decade, evenly spaced to the hand. */
+/** Speeds in simulated seconds per wall second, slowest first. There are three per decade, so the steps feel even. */
 export const speeds: readonly number[] = [
   1 / 1000,
   1 / 500,
@@ -23,7 +23,7 @@ export const speeds: readonly number[] = [
 
 export const realTime = speeds.indexOf(1)
 
-/** From here up a packet is too quick for the eye, and a finished hop leaves a trace. */
+/** From this speed up, packets are too fast to see, so finished hops leave a trace. */
 export const traceSpeedMin = 0.05
 
 /** "1/1,000×", "1/20×", "5×", "1,000×". */
@@ -31,7 +31,7 @@ export function speedText(speed: number): string {
   return speed < 1 ? `1/${grouped(Math.round(1 / speed))}×` : `${grouped(Math.round(speed))}×`
 }
 
-/** The place in `speeds` nearest to `speed`. */
+/** The index in `speeds` nearest to `speed`. */
 export function speedIndex(speed: number): number {
   let nearest = 0
   speeds.forEach((each, i) => {
@@ -40,10 +40,10 @@ export function speedIndex(speed: number): number {
   return nearest
 }
 
-/** The speed so many places away, held at both ends. */
+/** The speed this many steps away, clamped at both ends. */
 export function speedAway(speed: number, places: number): number {
   return speeds[Math.min(speeds.length - 1, Math.max(0, speedIndex(speed) + places))] ?? 1
 }
 
-/** Digits in threes: "21,034". */
+/** Formats a number with thousands separators: "21,034". */
 export const grouped = (value: number): string => String(value).replace(/\B(?=(\d{3})+$)/g, ",")

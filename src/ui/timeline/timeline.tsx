@@ -65,7 +65,7 @@ export function Timeline() {
   )
 }
 
-/** Whether time goes by the hops of what the reader did last, and how fast that is just now. */
+/** Shows that the last action is being followed in slow motion, and at what speed. */
 function Follow() {
   const t = useText()
   const on = useWorld(({ following }) => following.on)
@@ -94,7 +94,7 @@ function Follow() {
   )
 }
 
-/** 4,375 as 4,400: the pace changes with every message, and nobody reads its last digits. */
+/** Rounds to two significant digits (4,375 to 4,400), since the pace changes with every message. */
 function twoDigits(value: number): number {
   const unit = 10 ** Math.max(0, Math.floor(Math.log10(value)) - 1)
   return Math.round(value / unit) * unit
@@ -106,7 +106,7 @@ function Speed({ ready }: { readonly ready: boolean }) {
   const follows = useWorld(({ following }) => following.on)
   const shown = speedText(speed)
   return (
-    // A narrow row has no place for both this and the end of following, which has its own speed.
+    // A narrow row has no room for both this and the following badge, which has its own speed.
     <div className={`flex items-center ${follows ? "max-[560px]:hidden" : ""}`}>
       <BarMenu menu={SpeedMenu} disabled={!ready} data-testid="speed-menu">
         {t("timeline>speed")}{" "}
@@ -118,7 +118,7 @@ function Speed({ ready }: { readonly ready: boolean }) {
   )
 }
 
-/** Said only where the engine does not reach what was asked. */
+/** Shown only while skipping, or if the engine cannot reach the selected speed. */
 function Reached() {
   const t = useText()
   const words = useWorld(({ skipping, playing, following, reached, speed }) => {
@@ -136,7 +136,7 @@ function Reached() {
   )
 }
 
-/** While time stands still each step counts. */
+/** The event count, shown while paused so that single steps are visible. */
 function EventNumber() {
   const t = useText()
   const number = useWorld(({ playing, skipping, booted, eventsHandled }) =>
@@ -154,7 +154,7 @@ function EventNumber() {
   )
 }
 
-/** As fine as the speed lets the eye follow. */
+/** The elapsed time, with as many decimals as are readable at the current speed. */
 function Elapsed() {
   const t = useText()
   const shown = useWorld(({ now, playing, following, speed }) =>

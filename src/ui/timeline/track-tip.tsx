@@ -7,19 +7,19 @@ import { MarkSign } from "./mark-sign.tsx"
 import { sortOf, type Placed } from "./marks.ts"
 import { momentAt } from "./scale.ts"
 
-/** So near, in pixels, a mark is told. */
+/** Marks within this distance of the pointer are listed. */
 const tellPixels = 9
 const toldMax = 4
 
 interface Props {
-  /** Where the pointer is, from 0 to 1. */
+  /** The pointer's position, from 0 to 1. */
   readonly at: number | undefined
   readonly span: Micros
   readonly places: readonly Placed[]
   readonly pixels: number
 }
 
-/** The moment under the pointer, and what happened near it. */
+/** The tooltip with the time under the pointer and the events near it. */
 export function TrackTip({ at, span, places, pixels }: Props) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)

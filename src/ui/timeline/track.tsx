@@ -18,12 +18,12 @@ import { momentAt, momentOfKey, placeOf, spanOf, ticksOf } from "./scale.ts"
 import { grasp, letGo, scrub, scrubTo, shownMoment, useScrub } from "./scrub.ts"
 import { TrackTip } from "./track-tip.tsx"
 
-/** A click so close to a mark, in pixels, means the mark. */
+/** A click within this distance of a mark snaps to it. */
 const nearPixels = 7
-/** A hand that moves less than this has clicked. */
+/** A pointer that moves less than this counts as a click. */
 const dragPixels = 3
 
-/** The line of time: what happened along it, where one is, and a hand that can be moved to any moment of the past. */
+/** The timeline track: its marks and activity, and a playhead that can be dragged to any time in the past. */
 export function Track({ className = "" }: { readonly className?: string }) {
   const t = useText()
   const root = useRef<HTMLDivElement>(null)
@@ -39,7 +39,7 @@ export function Track({ className = "" }: { readonly className?: string }) {
   return (
     <div
       ref={root}
-      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a range input holds no marks, and moves in steps of its own
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a range input cannot show marks, and has its own key steps
       role="slider"
       tabIndex={0}
       aria-label={t("time>track")}
@@ -65,7 +65,7 @@ export function Track({ className = "" }: { readonly className?: string }) {
   )
 }
 
-/** Keys of a slider. */
+/** Handles the standard slider keys. */
 function onKeyDown(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return
   const to = momentOfKey(event.key, event.shiftKey, shownMoment(), world.getState().end)
@@ -87,13 +87,13 @@ function usePixels(root: RefObject<HTMLElement | null>): number {
   return pixels
 }
 
-/** Under a hand that drags the line stands still. */
+/** The track's range, which stays fixed during a drag. */
 function useSpan(): Micros {
   const span = useWorld(({ end }) => spanOf(end))
   return useScrub(({ held }) => held) ?? span
 }
 
-/** Moves the hand with time, a pixel at a time, without drawing anything else again. */
+/** Moves the playhead in whole pixels, without re-rendering anything else. */
 function useHand(root: RefObject<HTMLElement | null>, span: Micros, pixels: number): void {
   useLayoutEffect(() => {
     const at = (moment: Micros): string => String(Math.round(placeOf(moment, span) * pixels) / pixels)
@@ -107,7 +107,7 @@ function useHand(root: RefObject<HTMLElement | null>, span: Micros, pixels: numb
   }, [root, span, pixels])
 }
 
-/** Looked up only when a second has passed: the time changes with every frame. */
+/** The slider's accessible value. It is rounded to seconds, because the time changes with every frame. */
 function useValueText(): string {
   const t = useText()
   const clock = useWorld(({ booted, now }) => clockText(booted?.epochMicros ?? 0, now))
@@ -121,7 +121,7 @@ function useValueText(): string {
 
 const wholeSeconds = (span: number): number => Math.round(span / 1_000_000) * 1_000_000
 
-/** Clicks lead to the mark that is near, drags wherever the hand goes. */
+/** Pointer handling: a click snaps to a nearby mark, and a drag follows the pointer. */
 function usePointer(root: RefObject<HTMLElement | null>, span: Micros, places: readonly Placed[], pixels: number) {
   const [hovered, setHovered] = useState<number | undefined>()
   const pressed = useRef<{ readonly x: number; dragged: boolean } | undefined>(undefined)
@@ -172,7 +172,7 @@ function usePointer(root: RefObject<HTMLElement | null>, span: Micros, places: r
   }
 }
 
-/** The mark at a place along the line, where one is near. */
+/** The mark near a position on the track, if any. */
 function nearestMark(places: readonly Placed[], place: number, pixels: number): Placed | undefined {
   const distance = ({ at }: Placed): number => Math.abs(at - place) * pixels
   const nearest = places.reduce<Placed | undefined>(
@@ -182,7 +182,7 @@ function nearestMark(places: readonly Placed[], place: number, pixels: number): 
   return nearest && distance(nearest) <= nearPixels ? nearest : undefined
 }
 
-/** The past, what is not yet, what was let go, where this branch began, and the times of day. */
+/** The track's background: the past, the future, the range with dropped lines, the fork point and the tick labels. */
 function Ground({ span, pixels }: { readonly span: Micros; readonly pixels: number }) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
@@ -267,7 +267,7 @@ function Density({ span, pixels }: { readonly span: Micros; readonly pixels: num
   )
 }
 
-/** Those that lie beyond the moment that is shown are dimmed: they are yet to come. */
+/** The marks. Those after the current time are dimmed. */
 function Marks({ places, span }: { readonly places: readonly Placed[]; readonly span: Micros }) {
   const now = useWorld(({ now: at, end }) => (at < end ? Math.floor(placeOf(at, span) * 1_000) : 1_001))
   return (
@@ -288,7 +288,7 @@ function Marks({ places, span }: { readonly places: readonly Placed[]; readonly 
   )
 }
 
-/** The line that shows where one is, with a knob to take hold of; and the present, where that is elsewhere. */
+/** The playhead with its drag handle, and a marker for the present while the past is shown. */
 function Hand() {
   const history = useWorld(({ now, end }) => now < end)
   return (

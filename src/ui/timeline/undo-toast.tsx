@@ -10,10 +10,10 @@ import { isUndoable, undo } from "./undo.ts"
 
 const shownMillis = 12_000
 
-/** What was done just now, and the way back from it. A command's toast offers the same, where there is one. */
+/** Shows the last action with an Undo button. Commands that have their own toast offer Undo there instead. */
 export function UndoToast() {
   const line = useFreshlyDone()
-  // What an embed applies was its author's deed.
+  // In an embed, commands may come from the author rather than the reader.
   if (!line || (line.say === "terminal/line" && (isEmbedded || !isApply(line)))) return null
   return (
     <output
@@ -28,10 +28,10 @@ export function UndoToast() {
   )
 }
 
-/** The editor shows itself what became of what it applied. */
+/** The editor shows its own Apply results, so these commands have no command toast. */
 const isApply = ({ about }: Line): boolean => String(about["line"]).startsWith("kubectl apply")
 
-/** Offers to undo the command that ran last, beside what it printed. */
+/** The Undo button for the last command, next to its output. */
 export function UndoCommand({ command }: { readonly command: string }) {
   const line = useFreshlyDone()
   return line?.about["line"] === command ? <UndoButton line={line} /> : null
@@ -53,7 +53,7 @@ function UndoButton({ line }: { readonly line: Line }) {
   )
 }
 
-/** The last thing that can be undone, for a while after it was done before the reader's eyes. */
+/** The last undoable action, for a while after the user performed it. */
 function useFreshlyDone(): Line | undefined {
   const lines = useWorld((state) => state.lines)
   const history = useWorld(({ now, end }) => now < end)
@@ -63,7 +63,7 @@ function useFreshlyDone(): Line | undefined {
     const before = heard.current.at(-1)
     heard.current = lines
     const place = before ? lines.lastIndexOf(before) : -1
-    // Lines that are told again are another branch's: nothing was done.
+    // The lines were reset for another branch, so there is no new action.
     if (before && place < 0) return setFresh(undefined)
     const done = lines.slice(place + 1).findLast(isUndoable)
     if (done) setFresh(done)

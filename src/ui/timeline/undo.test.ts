@@ -6,7 +6,7 @@ import { isUndoable, undoName } from "./undo.ts"
 openCatalogue()
 const ran = (line: string) => ({ tone: "learner", say: "terminal/line", about: { line } }) as const
 
-test("what changes or takes away can be undone; what reads, adds or mends need not be", () => {
+test("changes and deletions are undoable; reads, additions and recoveries are not", () => {
   for (const line of [
     "kubectl delete pod/web",
     "kubectl apply -f -",
@@ -28,7 +28,7 @@ test("what changes or takes away can be undone; what reads, adds or mends need n
   expect(isUndoable({ tone: "warning", say: "host/crash", about: {} })).toBe(false)
 })
 
-test("the branch is called by what it comes before", () => {
+test("names the branch after the undone action", () => {
   expect(undoName(sayText, { say: "host/crash", about: { host: "node-2" } })).toBe("before crash node-2")
   expect(undoName(sayText, ran("kubectl delete pod/web"))).toBe("before delete pod/web")
   expect(undoName(sayText, ran(`kubectl delete pod/${"w".repeat(80)}`))).toHaveLength(40)

@@ -4,7 +4,7 @@ import type { Text } from "../../messages/say.ts"
 import { fork, pace, seek } from "../engine/connection.ts"
 import { linesUpToNow, world } from "../engine/world.ts"
 
-/** What of the reader's takes something away or changes it, as the engine tells it. */
+/** The keys of the user's destructive machine actions. */
 const destroying = [
   "host/crash",
   "host/hang",
@@ -16,7 +16,7 @@ const destroying = [
   "link/partition",
 ] as const
 
-/** Verbs of kubectl that change or take away what is there; what they are told to leave alone (`--dry-run`) stays. */
+/** The kubectl verbs that change or delete existing objects. `onlyReads` exempts read-only uses such as `--dry-run`. */
 const changing: readonly string[] = [
   "apply",
   "delete",
@@ -34,15 +34,15 @@ const changing: readonly string[] = [
 ]
 const onlyReads = /\brollout (status|history)\b|--dry-run=(client|server)/
 
-/** A name is kept short: it stands in menus. */
+/** Branch names are kept short, because they appear in menus. */
 const nameMax = 40
 
-/** Whether a line tells what one may want to undo. */
+/** Whether a line reports an action that can be undone. */
 export function isUndoable({ tone, say, about }: Pick<Line, "tone" | "say" | "about">): boolean {
   if (tone !== "learner") return false
   if (say !== "terminal/line") return destroying.some((each) => each === say)
   const line = String(about["line"] ?? "")
-  // Flags may stand before the verb.
+  // Flags may come before the verb.
   const [command, ...words] = line
     .trim()
     .replace(/ (-n|--namespace) \S+/g, "")
@@ -54,10 +54,10 @@ export function isUndoable({ tone, say, about }: Pick<Line, "tone" | "say" | "ab
   )
 }
 
-/** The last thing up to now that can be undone. */
+/** The last undoable action up to the current time. */
 export const lastUndoable = (): Line | undefined => linesUpToNow(world.getState()).findLast(isUndoable)
 
-/** What the branch is called that begins before it: "before crash node-2". */
+/** The name of the branch that undoes an action: "before crash node-2". */
 export function undoName(t: Text, { say, about }: Pick<Line, "say" | "about">): string {
   const sort = destroying.find((each) => each === say) ?? "terminal/line"
   const what = t(`undo>what>${sort}`, { ...about, line: String(about["line"] ?? "").replace(/^kubectl\s+/, "") })
@@ -65,7 +65,7 @@ export function undoName(t: Text, { say, about }: Pick<Line, "say" | "about">): 
   return name.length > nameMax ? `${name.slice(0, nameMax - 1)}…` : name
 }
 
-/** Goes back to just before what was done, and on from there on a new branch; time goes by as it did. */
+/** Rewinds to just before an action and continues on a new branch, playing or paused as before. */
 export function undo(t: Text, line: Line): void {
   const { playing, skipping, following, speed } = world.getState()
   seek(justBefore(line.at))
@@ -73,5 +73,5 @@ export function undo(t: Text, line: Line): void {
   pace(playing || skipping || following.on, speed)
 }
 
-/** An input takes effect at an instant of its own. */
+/** Every input has its own instant, so one microsecond earlier it has not happened. */
 const justBefore = (at: Micros): Micros => micros(Math.max(0, at - 1))

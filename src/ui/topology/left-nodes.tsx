@@ -6,11 +6,11 @@ import { useText } from "../text.ts"
 import { useLate } from "../use-late.ts"
 import { StatusShape, statusMessage } from "../widgets/shape.tsx"
 
-/** A world that has just been opened tells its machines one after the other: so long nobody is missed. */
+/** A newly opened world reports its machines over several frames, so wait this long before treating one as missing. */
 const patienceMillis = 1_000
 const shownMax = 3
 
-/** Names of Nodes that no machine stands behind any more. */
+/** The names of Nodes whose machine has been removed. */
 function useLeftNodes(): readonly string[] {
   const names = useWorld(
     useShallow(({ hosts, nodes }) =>
@@ -20,7 +20,7 @@ function useLeftNodes(): readonly string[] {
   return useLate(names.length > 0, patienceMillis) ? names : []
 }
 
-/** Over the picture: what the cluster still believes of machines that are gone, and how to tell it. */
+/** A notice over the diagram that lists Nodes whose machine was removed, and how to delete them. */
 export function LeftNodes() {
   const t = useText()
   const names = useLeftNodes()
@@ -45,7 +45,7 @@ export function LeftNodes() {
   )
 }
 
-/** The same as a list in words. */
+/** The same Nodes as items of the text outline. */
 export function LeftNodeItems() {
   const names = useLeftNodes()
   return names.map((name) => (
@@ -55,7 +55,7 @@ export function LeftNodeItems() {
   ))
 }
 
-/** A Node whose machine is gone: what is believed of it, and the line that deletes it. */
+/** A Node whose machine was removed: its reported status, and the command that deletes it. */
 export function LeftNode({ name }: { readonly name: string }) {
   const t = useText()
   const status = useWorld(({ nodes }) => nodes.get(name)?.status)

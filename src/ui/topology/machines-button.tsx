@@ -5,7 +5,7 @@ import { MenuButton } from "../widgets/menu-button.tsx"
 
 const MachinesMenu = late(async () => (await import("./machines-menu.tsx")).MachinesMenu)
 
-/** Adds nodes and zones, and takes zones away. */
+/** Opens the menu for adding nodes and zones, and removing zones. */
 export function MachinesButton() {
   const t = useText()
   return (

@@ -4,23 +4,23 @@ import type { HostView } from "../../protocol/protocol.ts"
 import { useShallow } from "zustand/react/shallow"
 import { useWorld } from "../engine/world.ts"
 
-/** What somebody wants to take away, and is asked about. */
+/** A machine or zone whose removal awaits confirmation. */
 export type Removal = { readonly type: "node" | "zone"; readonly name: string }
 
 const asked = createStore<{ readonly removal: Removal | undefined }>()(() => ({ removal: undefined }))
 
 export const useRemoval = (): Removal | undefined => useStore(asked, ({ removal }) => removal)
 
-/** Asks before it is taken away. */
+/** Opens the confirmation dialog for a removal, or closes it. */
 export const askRemoval = (removal: Removal | undefined): void => asked.setState({ removal })
 
-/** A zone of the picture, and whether it can be taken away: not under the control plane. */
+/** A zone, and whether it can be removed. One with a control plane machine cannot. */
 export interface ZoneSeen {
   readonly zone: string
   readonly removable: boolean
 }
 
-/** The zones in which machines are, in their order. */
+/** The zones that have machines, sorted by name. */
 export function zonesOf(hosts: Iterable<HostView>): readonly ZoneSeen[] {
   const zones = new Map<string, boolean>()
   for (const { zone, role } of hosts) if (zone !== "") zones.set(zone, (zones.get(zone) ?? true) && role === "worker")

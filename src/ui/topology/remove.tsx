@@ -8,7 +8,7 @@ import { askRemoval, type Removal } from "./removal.ts"
 
 const close = (): void => askRemoval(undefined)
 
-/** Says what comes of it when a machine or a zone is taken away, before it is. */
+/** The dialog that explains the consequences of removing a machine or zone, and asks for confirmation. */
 export function Remove({ removal: { type, name } }: { readonly removal: Removal }) {
   const t = useText()
   const count = useWorld(
@@ -50,7 +50,7 @@ export function Remove({ removal: { type, name } }: { readonly removal: Removal 
   )
 }
 
-/** Who wants to go gently says so to the cluster first. */
+/** Offers to cordon the Node first. */
 function Gently({ name }: { readonly name: string }) {
   const t = useText()
   const node = useWorld(({ nodes }) => [...nodes.values()].find(({ host }) => host === name))

@@ -13,7 +13,9 @@ import { courseOf, latencyText, type Figures } from "./figures.ts"
 
 type Sort = "requests" | "latency"
 
-/** Requests a second by what became of them, and how long answers took, along the same time as the timeline. Tables say the same. */
+/**
+ * Charts of requests per second by outcome, and of latency, over the timeline's range. The tables have the same data.
+ */
 export function Charts({ flow }: { readonly flow: FlowView }) {
   return (
     <div
@@ -27,7 +29,7 @@ export function Charts({ flow }: { readonly flow: FlowView }) {
   )
 }
 
-/** A chart is drawn anew at most so often. */
+/** The shortest interval between redraws. */
 const gapMillis = 250
 
 function Chart({ flow, sort }: { readonly flow: FlowView; readonly sort: Sort }) {
@@ -41,7 +43,7 @@ function Chart({ flow, sort }: { readonly flow: FlowView; readonly sort: Sort })
     const made = new uPlot(optionsOf(element, epoch, sort), dataOf(id, sort), element)
     const size = new ResizeObserver(() => made.setSize(roomIn(element)))
     size.observe(element)
-    // The canvas has no part in the page's colours: it is drawn again where they change.
+    // A canvas does not follow CSS colours, so redraw it when the theme changes.
     const themes = new MutationObserver(() => made.redraw(false))
     themes.observe(document.documentElement, { attributes: true, attributeFilter: ["data-theme"] })
     let drawn = ""
@@ -103,7 +105,7 @@ function Sign({
   )
 }
 
-/** Curves are told apart without colour: the median whole, the others in dashes. */
+/** Dash patterns, so that colour is not the only cue: the median is solid and the others are dashed. */
 const dashOf = (index: number): number[] => [[], [6, 3], [2, 2]][index] ?? []
 
 const colour = (name: string): string => getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim()
@@ -113,7 +115,10 @@ const roomIn = (element: HTMLElement): { width: number; height: number } => ({
   height: Math.max(56, element.clientHeight),
 })
 
-/** Up to the moment that is shown; requests are stacked, so the highest is drawn first and the others over it. */
+/**
+ * The chart data up to the current time. Requests are stacked, so the highest series is drawn first and the others over
+ * it.
+ */
 function dataOf(id: string, sort: Sort): uPlot.AlignedData {
   const { traffic, now, end } = world.getState()
   const course = courseOf(traffic.get(id)?.spans ?? [], now, spanOf(end))
@@ -188,13 +193,15 @@ function optionsOf(element: HTMLElement, epoch: number, sort: Sort): uPlot.Optio
   }
 }
 
-/** Whole powers of ten round what there is, one at the least. */
+/** Extends the range to whole powers of ten, spanning at least one decade. */
 function decadesRound(_: uPlot, least: number | null, most: number | null): uPlot.Range.MinMax {
   const low = 10 ** Math.floor(Math.log10(Math.max(100, least ?? 1_000)))
   return [low, Math.max(10 * low, 10 ** Math.ceil(Math.log10(most ?? 10_000)))]
 }
 
-/** Where the reader did something: a line across, a diamond at its foot for a fault, a disc for a write; and the moment that is shown. */
+/**
+ * Draws the current time, and a vertical line for each user action, with a diamond for a fault or a disc for a write.
+ */
 function drawMarks(plot: uPlot): void {
   const { marks, now } = world.getState()
   const { ctx, bbox } = plot

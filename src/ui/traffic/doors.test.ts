@@ -39,7 +39,7 @@ const flow = (id: string, target: string, rest: Partial<FlowView> = {}): readonl
 ]
 const web = { name: "web", namespace: "default", summary: "10.96.12.7:80:30080/TCP" }
 
-it("counts what is sent to a Service by its name, its address and a port of the nodes", () => {
+it("counts requests to a Service by its name, address or node port", () => {
   for (const target of [
     "web",
     "web.default",
@@ -53,7 +53,7 @@ it("counts what is sent to a Service by its name, its address and a port of the 
     expect(passingOf(new Map([flow("f", target)]), web, seconds(60))).toBeUndefined()
 })
 
-it("adds flows up, and leaves out those that were stopped", () => {
+it("sums flows, and ignores stopped ones", () => {
   expect(
     passingOf(
       new Map([flow("f", "web"), flow("g", "10.96.12.7:80"), flow("h", "web", { stopped: true })]),

@@ -4,14 +4,14 @@ import type { FlowView } from "../../protocol/traffic.ts"
 import type { Flows } from "../engine/flows.ts"
 import { latelyOf } from "./figures.ts"
 
-/** What goes through a Service's door of late: requests a second, and how many of those that ended have failed. */
+/** A Service's recent traffic: requests per second, and how many finished requests succeeded and failed. */
 export interface Passing {
   readonly rate: number
   readonly answered: number
   readonly failed: number
 }
 
-/** Requests that are sent to a Service by its name, its address or a port of the nodes; undefined where nobody sends any. */
+/** The recent traffic to a Service by its name, address or node port; undefined if no flow targets it. */
 export function passingOf(
   flows: Flows,
   { name, namespace, summary }: Pick<ResourceView, "name" | "namespace" | "summary">,
@@ -21,7 +21,7 @@ export function passingOf(
   for (const flow of flows.values()) {
     if (flow.stopped || !leadsTo(flow.target, name, namespace, summary)) continue
     const { sent, answered, failed, ok } = latelyOf(flow, now)
-    // A 4xx is an answer, but no success.
+    // A 4xx is a response, but not a success.
     const rejected = ok["4xx"] ?? 0
     const before = passing ?? { rate: 0, answered: 0, failed: 0 }
     const seconds = Math.min(10, Math.max(1, (now - flow.startedAt) / 1_000_000))
@@ -34,7 +34,7 @@ export function passingOf(
   return passing
 }
 
-/** The traffic that goes to a Service, or went there last; undefined where none did. */
+/** The active flow to a Service, or else its last one; undefined if there has been none. */
 export function flowTo(
   flows: Flows,
   { name, namespace, summary }: Pick<ResourceView, "name" | "namespace" | "summary">,
@@ -52,7 +52,7 @@ function leadsTo(target: string, name: string, namespace: string, summary: strin
   return service === name && space === namespace
 }
 
-/** The Service to which a flow goes; undefined where it goes to none that is there. */
+/** The Service that a flow targets; undefined if it does not exist. */
 export const serviceOfFlow = (
   resources: { values(): Iterable<ResourceView> },
   { target }: Pick<FlowView, "target">,
@@ -61,5 +61,5 @@ export const serviceOfFlow = (
     ({ kind, name, namespace, summary }) => kind === "Service" && leadsTo(target, name, namespace, summary),
   )
 
-/** The moment to the second: what is said of the last ten seconds changes no more often. */
+/** Rounds a time down to the second, so that ten-second statistics update no more often than that. */
 export const secondOf = (now: Micros): Micros => micros(now - (now % 1_000_000))

@@ -38,7 +38,7 @@ const flow = (spans: readonly SpanView[], whole = false): FlowView => ({
   paths: [],
 })
 
-it("says what became of the last ten seconds", () => {
+it("summarizes the last ten seconds", () => {
   expect(
     outcomeText(sayText, latelyOf(flow([span(5, 50, { timeout: 50 }), span(65, 94, { timeout: 6 })]), seconds(70))),
   ).toMatch(/^94% of requests succeed, 6% time out; p95 \d+ ms$/)
@@ -47,11 +47,11 @@ it("says what became of the last ten seconds", () => {
     "no requests succeed, 100% fail DNS lookup",
   )
   expect(outcomeText(sayText, latelyOf(flow([]), seconds(70)))).toBeUndefined()
-  // What was told beyond the moment of which is spoken belongs to the next one.
+  // A span at or after the given time belongs to the next window.
   expect(latelyOf(flow([span(60, 10), span(65, 10), span(70, 10)]), seconds(70)).answered).toBe(20)
 })
 
-it("never says that a part is nothing or all", () => {
+it("never rounds a partial share to 0% or 100%", () => {
   expect([shareText(1, 1_000), shareText(999, 1_000), shareText(1_000, 1_000), shareText(0, 10)]).toEqual([
     "1",
     "99",
@@ -60,7 +60,7 @@ it("never says that a part is nothing or all", () => {
   ])
 })
 
-it("puts spans together by steps, quiet ones too, and leaves out the one that is still counted", () => {
+it("aggregates spans into steps, including empty ones, and omits the incomplete last step", () => {
   const course = courseOf([span(1, 5), span(1.5, 5), span(3, 10), span(4, 3)], seconds(4.5), seconds(60))
   expect(course.map(({ at, answered }) => [at / 1_000_000, answered])).toEqual([
     [1, 10],
@@ -69,7 +69,7 @@ it("puts spans together by steps, quiet ones too, and leaves out the one that is
   ])
 })
 
-it("keeps in the table the seconds in which requests failed, however long ago that was", () => {
+it("keeps table rows for seconds with failures, however old", () => {
   const spans = Array.from({ length: 200 }, (_, i) => [
     span(i, 5, i === 20 || i === 22 ? { timeout: 3 } : {}),
     span(i + 0.5, 5),
@@ -85,7 +85,7 @@ it("keeps in the table the seconds in which requests failed, however long ago th
   expect(rowsOf([], seconds(5))).toEqual([])
 })
 
-it("takes what frames tell on top of what was told, and forgets what is gone", () => {
+it("appends new spans to earlier ones, and drops removed flows", () => {
   const first = mergeFlows(noFlows, { ids: ["web"], flows: [flow([span(1, 1)], true)] })
   const next = mergeFlows(first, { ids: ["web"], flows: [flow([span(2, 1)])] })
   expect(next.get("web")?.spans.length).toBe(2)
@@ -94,6 +94,6 @@ it("takes what frames tell on top of what was told, and forgets what is gone", (
   expect(mergeFlows(next, { ids: [], flows: [] }).size).toBe(0)
 })
 
-it("writes latencies in two digits or three", () => {
+it("formats latencies with two or three digits", () => {
   expect([340, 1_240, 12_400, 2_000_000].map(latencyText)).toEqual(["340 µs", "1.2 ms", "12 ms", "2.0 s"])
 })

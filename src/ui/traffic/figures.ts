@@ -3,7 +3,7 @@ import { micros, seconds, type Micros } from "../../base/time.ts"
 import { percentile, type FlowView, type SpanView } from "../../protocol/traffic.ts"
 import type { Message, Text } from "../../messages/say.ts"
 
-/** What became of requests in a span of time, in the terms of a chart. */
+/** The request statistics for a span of time. */
 export interface Figures {
   readonly at: Micros
   readonly span: Micros
@@ -12,7 +12,7 @@ export interface Figures {
   readonly errors: Readonly<Record<string, number>>
   readonly answered: number
   readonly failed: number
-  /** Microseconds within which half, 95 and 99 of a hundred answers came. */
+  /** Response latency percentiles, in microseconds. */
   readonly p50: Micros | undefined
   readonly p95: Micros | undefined
   readonly p99: Micros | undefined
@@ -25,7 +25,7 @@ function add(into: Record<string, number>, counts: Readonly<Record<string, numbe
   for (const [key, count] of Object.entries(counts)) into[key] = (into[key] ?? 0) + count
 }
 
-/** Several spans as one. */
+/** Aggregates several spans into one. */
 function together(at: Micros, span: Micros, spans: readonly SpanView[]): Figures {
   const [ok, errors, latency]: Record<string, number>[] = [{}, {}, {}]
   let sent = 0
@@ -50,10 +50,10 @@ function together(at: Micros, span: Micros, spans: readonly SpanView[]): Figures
   }
 }
 
-/** Along a chart there are at most so many points. */
+/** The most points in a chart. */
 const pointsMax = 240
 
-/** The past of a flow in equal steps of a second or more, from its first span to `until`; steps in which nothing happened are there too. */
+/** A flow's history in equal steps of at least a second, from its first span to `until`. Empty steps are included. */
 export function courseOf(spans: readonly SpanView[], until: Micros, width: Micros): readonly Figures[] {
   const first = spans[0]
   if (!first) return []
@@ -66,16 +66,19 @@ export function courseOf(spans: readonly SpanView[], until: Micros, width: Micro
     else steps.set(at, [span])
   }
   const figures: Figures[] = []
-  // The last step is still being counted.
+  // The last step is still incomplete.
   for (let at = first.at - (first.at % step); at + step <= until; at += step)
     figures.push(together(micros(at), step, steps.get(at) ?? []))
   return figures
 }
 
-/** So many rows of a table tell of the last seconds, and at most so many of earlier ones. */
+/** The number of table rows for the latest seconds, and the most for earlier failures. */
 const rowsMax = 60
 
-/** The last seconds before `until`, newest first, and after them the earlier ones in which something failed: whoever looks later finds those too. */
+/**
+ * The last seconds before `until`, newest first, followed by earlier seconds with failures so that those can still be
+ * found.
+ */
 export function rowsOf(spans: readonly SpanView[], until: Micros): readonly Figures[] {
   const second = ({ at }: SpanView): string => String(Math.floor(at / 1_000_000))
   const recent = courseOf(spans.slice(-10 * rowsMax), until, seconds(1)).slice(-rowsMax)
@@ -106,7 +109,7 @@ export function latelyOf({ spans }: Pick<FlowView, "spans">, now: Micros): Figur
 
 const failures = ["timeout", "refused", "reset", "unreachable", "dns", "5xx"] as const
 
-/** "94 % of requests succeed, 6 % time out; p95 12 ms"; undefined where nothing has come of any. */
+/** "94% of requests succeed, 6% time out; p95 12 ms"; undefined if no request has finished. */
 export function outcomeText(t: Text, { ok, answered, failed, errors, p95 }: Figures): string | undefined {
   const all = answered + failed
   if (all === 0) return undefined
@@ -125,7 +128,7 @@ export function outcomeText(t: Text, { ok, answered, failed, errors, p95 }: Figu
   return words.join(", ") + (p95 === undefined ? "" : `; ${t("traffic>say>latency", { p95: latencyText(p95) })}`)
 }
 
-/** Of a hundred, so that a part is never said to be nothing or all. */
+/** A percentage that never rounds a partial share to 0 or 100. */
 export const shareText = (part: number, all: number): string =>
   String(part === all ? 100 : Math.min(99, Math.max(part > 0 ? 1 : 0, Math.round((100 * part) / all))))
 
@@ -139,7 +142,7 @@ export function latencyText(value: number): string {
 
 const justNowMicros = seconds(3)
 
-/** Addresses that answered in the last seconds, and those that did not. */
+/** The addresses that responded in the last few seconds, and those that failed. */
 export function addressesOf(
   { spans }: Pick<FlowView, "spans">,
   now: Micros,
@@ -156,7 +159,7 @@ export function addressesOf(
 
 const addressOf = (endpoint: string): string => endpoint.slice(0, endpoint.lastIndexOf(":"))
 
-/** What each endpoint answered and failed of late, most asked first. */
+/** The recent successes and failures of each endpoint, sorted by address. */
 export function endpointsOf(
   { spans }: Pick<FlowView, "spans">,
   now: Micros,

@@ -10,16 +10,19 @@ import { PolicyLinks } from "./policy-links.tsx"
 
 interface Props {
   readonly flow: FlowView
-  /** Which one is shown as long as none is chosen: the last, or the last that failed where one did. */
+  /** The request shown until the user chooses one: the latest, or the latest failure if there is one. */
   readonly first: "last" | "failed"
 }
 
-/** The way of one request, hop by hop, with links to what it met: of the last ones, and of the last of each kind that failed. */
+/**
+ * One request's path, hop by hop, with links to the objects on it. It offers the latest requests, and the last failure
+ * of each kind.
+ */
 export function Hops({ flow, first }: Props) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
   const [wanted, setWanted] = useState<PathView>()
-  // One that was chosen stays, however many come after it.
+  // The chosen request stays in the list, however many newer ones arrive.
   const others = flow.paths.filter(({ number }) => number !== wanted?.number)
   const paths = [...others, ...(wanted ? [wanted] : [])].toSorted((a, b) => b.number - a.number)
   const path =
@@ -111,7 +114,7 @@ function Path({ path, target }: { readonly path: PathView; readonly target: stri
   )
 }
 
-/** The Service that a full name stands for. */
+/** The key of the Service that a DNS name refers to. */
 function serviceOf(name: string): string {
   const [service = "", namespace = "default"] = name.replace(/:\d+$/, "").split(".")
   return `services/${namespace}/${service}`

@@ -1,4 +1,4 @@
 import { late } from "../late.tsx"
 
-/** Traffic of users, and what draws its curves. */
+/** The Traffic tab and its chart library, loaded on demand. */
 export const TrafficTab = late(async () => (await import("./traffic.tsx")).Traffic, { waiting: "traffic>loading" })

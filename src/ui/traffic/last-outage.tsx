@@ -12,10 +12,10 @@ import { latencyText } from "./figures.ts"
 import { endOf, lastOutage } from "./outage.ts"
 import { PolicyLinks } from "./policy-links.tsx"
 
-/** Places that are named. */
+/** The most endpoints listed. */
 const placesMax = 3
 
-/** Which requests failed last, and why no more do. Nothing where all went well. */
+/** Describes the last outage and what ended it. Renders nothing if no request has failed. */
 export function LastOutage({ flow }: { readonly flow: FlowView }) {
   const t = useText()
   const now = useWorld((state) => secondOf(state.now))
@@ -58,7 +58,7 @@ export function LastOutage({ flow }: { readonly flow: FlowView }) {
   )
 }
 
-/** The Pod that has an address, and its machine; the address alone where none has it any more. */
+/** The Pod that has an address, and its node; just the address if no Pod has it any more. */
 function Place({ place, pod }: { readonly place: string; readonly pod: PodView | undefined }) {
   if (!pod) return <span className="font-mono">{place}</span>
   return (

@@ -6,7 +6,7 @@ import { useText } from "../text.ts"
 import { offeredTarget, whither } from "./offered.ts"
 import { sendTo, start } from "./send.ts"
 
-/** One button that sends requests to a Service that somebody made; where nobody has, one that makes something to send them to. */
+/** A button that sends requests to one of the user's Services or, if there is none, creates an example. */
 export function Offer() {
   const t = useText()
   const target = useOffered()
@@ -40,7 +40,7 @@ export function Offer() {
 
 const useOffered = (): string | undefined => useWorld(({ resources }) => offeredTarget(resources))
 
-/** What to send, whither and how often. What can't be is said by the engine, in a note. */
+/** The form for a new traffic flow. The engine validates it and reports errors in a notice. */
 export function NewFlow({ onStarted }: { readonly onStarted?: (id: string) => void }) {
   const t = useText()
   const hint = useId()

@@ -6,7 +6,7 @@ const service = (namespace: string, name: string, summary: string, look: "ready"
 const kubernetes = service("default", "kubernetes", "10.96.0.1:443/TCP")
 const dns = service("kube-system", "kube-dns", "10.96.0.10:53/UDP")
 
-it("offers a Service of the reader by name, and by address where there is no DNS", () => {
+it("offers the user's Service by name, or by address if there is no DNS", () => {
   expect(offeredTarget(new Map([kubernetes, dns]))).toBeUndefined()
   expect(offeredTarget(new Map([kubernetes, dns, service("default", "web", "10.96.12.7:80/TCP")]))).toBe("web")
   expect(offeredTarget(new Map([kubernetes, dns, service("shop", "api", "10.96.12.8:8080/TCP")]))).toBe("api.shop:8080")
@@ -15,13 +15,13 @@ it("offers a Service of the reader by name, and by address where there is no DNS
   )
 })
 
-it("prefers one behind which somebody is ready to the first", () => {
+it("prefers a Service with ready endpoints to the first one", () => {
   const empty = service("default", "empty", "10.96.12.9:80/TCP", "notReady")
   expect(offeredTarget(new Map([kubernetes, dns, empty]))).toBe("empty")
   expect(offeredTarget(new Map([kubernetes, dns, empty, service("default", "web", "10.96.12.7:80/TCP")]))).toBe("web")
 })
 
-it("takes a URL for what it names", () => {
+it("splits a URL into target and path", () => {
   expect(whither("http://web.shop:8080/cart?id=1", "/")).toEqual({ target: "web.shop:8080", path: "/cart?id=1" })
   expect(whither("http://web/", "/health")).toEqual({ target: "web", path: "/health" })
   expect(whither("web:8080", "/health")).toEqual({ target: "web:8080", path: "/health" })

@@ -8,7 +8,10 @@ interface Resources {
   values(): Iterable<Offered>
 }
 
-/** Whom requests are offered to: the first Service that somebody made and that has Pods, else the first; undefined where there is none. */
+/**
+ * The suggested target: the first user-created Service with ready Pods, or else the first one; undefined if there is
+ * none.
+ */
 export function offeredTarget(resources: Resources): string | undefined {
   const own = [...resources.values()].filter(
     ({ kind, namespace, name }) =>
@@ -18,7 +21,9 @@ export function offeredTarget(resources: Resources): string | undefined {
   return chosen && targetOf(resources, chosen)
 }
 
-/** How users ask for a Service: by its load balancer's address or else its name; by its cluster IP where the cluster has no DNS. */
+/**
+ * The target for a Service: its load balancer's address, or else its name, or its cluster IP if the cluster has no DNS.
+ */
 export function targetOf(
   resources: Pick<Resources, "get">,
   { namespace, name, summary }: Omit<Offered, "look">,
@@ -31,7 +36,7 @@ export function targetOf(
   return port === "80" && called !== address ? called : `${called}:${port}`
 }
 
-/** Address and port of a Service that somebody made and that has Pods; undefined where there is none. */
+/** The address and port of a user-created Service with ready Pods; undefined if there is none. */
 export function servedAddress(resources: {
   values(): Iterable<Pick<ResourceView, "kind" | "namespace" | "name" | "summary" | "look">>
 }): string | undefined {
@@ -42,7 +47,7 @@ export function servedAddress(resources: {
   return undefined
 }
 
-/** Target and path of what was written, which may be a URL as a browser takes it. */
+/** Parses the target field, which may be an http:// URL, into a target and a path. */
 export function whither(written: string, path: string): { readonly target: string; readonly path: string } {
   const [, target, rest] = /^http:\/\/([^/]+)(\/.*)?$/i.exec(written) ?? []
   return target === undefined ? { target: written, path } : { target, path: rest && rest !== "/" ? rest : path }

@@ -4,7 +4,7 @@ import type { Line } from "../../protocol/protocol.ts"
 import type { SpanView } from "../../protocol/traffic.ts"
 import { endOf, lastOutage } from "./outage.ts"
 
-/** A second, with so many failures at a place. */
+/** A one-second span with `failed` failures at an endpoint. */
 const span = (at: number, failed = 0, place = "10.244.2.2:80"): SpanView => ({
   at: seconds(at),
   span: seconds(1),
@@ -37,7 +37,7 @@ const spans = [
   span(17),
 ]
 
-it("tells of the last time in which requests failed, where, and whether they still do", () => {
+it("reports the last outage, its endpoints, and whether it is ongoing", () => {
   expect(lastOutage({ spans: spans.slice(1, 5) }, seconds(6))).toBeUndefined()
   expect(lastOutage({ spans }, seconds(18))).toEqual({
     from: seconds(12),
@@ -48,11 +48,11 @@ it("tells of the last time in which requests failed, where, and whether they sti
     places: ["10.244.2.2:80"],
   })
   expect(lastOutage({ spans }, seconds(21))).toMatchObject({ lasts: false, failed: 9 })
-  // In history what comes later has not happened.
+  // After a rewind, later failures have not happened yet.
   expect(lastOutage({ spans }, seconds(9))).toMatchObject({ from: seconds(1), lasts: false, places: ["10.244.9.9:80"] })
 })
 
-it("names what ended it: the Service led elsewhere, and who waited gave up a while later", () => {
+it("finds the endpoint change that ended an outage, although pending requests timed out later", () => {
   const outage = lastOutage({ spans }, seconds(30))
   const lines = [
     line(2, "services/default/web"),

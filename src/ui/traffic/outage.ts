@@ -2,25 +2,25 @@ import { micros, seconds, type Micros } from "../../base/time.ts"
 import type { Line } from "../../protocol/protocol.ts"
 import type { FlowView, SpanView } from "../../protocol/traffic.ts"
 
-/** A time in which requests failed. */
+/** A period in which requests failed. */
 export interface Outage {
   readonly from: Micros
-  /** When the last of them had failed. */
+  /** The time of the last failure. */
   readonly until: Micros
   readonly lasts: boolean
   readonly failed: number
-  /** Whether each of them was given up after nothing had come for as long as its sender waits. */
+  /** Whether all of the failures were timeouts. */
   readonly silent: boolean
-  /** Where they had been sent, as far as that is known: addresses with their ports. */
+  /** The endpoints that the failed requests were sent to, where known, as address and port. */
   readonly places: readonly string[]
 }
 
-/** Failures that lie no farther apart are of one outage. */
+/** Failures at most this far apart belong to one outage. */
 const gapMicros = seconds(5)
 
 const failedIn = ({ errors }: SpanView): number => Object.values(errors).reduce((sum, count) => sum + count, 0)
 
-/** The last time in which requests failed, up to `now`; undefined where all went well. */
+/** The last outage up to `now`; undefined if no request has failed. */
 export function lastOutage({ spans }: Pick<FlowView, "spans">, now: Micros): Outage | undefined {
   let outage: Outage | undefined
   for (let i = spans.length - 1; i >= 0; i--) {
@@ -40,7 +40,10 @@ export function lastOutage({ spans }: Pick<FlowView, "spans">, now: Micros): Out
   return outage
 }
 
-/** What was told of the Service when the failures ended: it led elsewhere from then on. Who waited for an answer gave up a while later. */
+/**
+ * The change to the Service's endpoints that ended an outage. It may precede the last failures, because pending
+ * requests still had to time out.
+ */
 export function endOf(
   { until, lasts }: Outage,
   { timeoutMillis }: Pick<FlowView, "timeoutMillis">,

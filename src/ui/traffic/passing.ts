@@ -6,14 +6,14 @@ import { useWorld } from "../engine/world.ts"
 import { passingOf, secondOf, type Passing } from "./doors.ts"
 import { shareText } from "./figures.ts"
 
-/** What goes through the door of late; anew every second of the cluster's time. */
+/** A Service's recent traffic, updated once per simulated second. */
 export function usePassing(service: ResourceView | undefined): Passing | undefined {
   const traffic = useWorld((state) => (state.traffic.size === 0 ? undefined : state.traffic))
   const second = useWorld(({ now, traffic: { size } }) => (size === 0 ? micros(0) : secondOf(now)))
   return useMemo(() => service && traffic && passingOf(traffic, service, second), [service, traffic, second])
 }
 
-/** "10/s, 94 % well" */
+/** "10 req/s, 94% success" */
 export function passingText(t: Text, { rate, answered, failed }: Passing): string {
   const share = answered + failed === 0 ? undefined : shareText(answered, answered + failed)
   return share === undefined

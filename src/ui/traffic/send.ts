@@ -7,7 +7,7 @@ import { targetOf } from "./offered.ts"
 
 const timeoutMillis = 2_000
 
-/** A name for a flow that none has yet: of its target, with a number where that is taken. */
+/** An unused flow ID, derived from its target, with a number if necessary. */
 function idFor(target: string): string {
   const { traffic } = world.getState()
   const base =
@@ -20,23 +20,23 @@ function idFor(target: string): string {
   return id
 }
 
-/** Has users send requests; gives the name of that flow. */
+/** Starts a traffic flow and returns its ID. */
 export function start(spec: Omit<FlowSpec, "id" | "timeoutMillis">): string {
   const id = idFor(spec.target)
   act({ type: "traffic/start", id, timeoutMillis, ...spec })
   return id
 }
 
-/** Sends again what a stopped flow sent. */
+/** Restarts a stopped flow with the same settings. */
 export function startAgain({ id, target, rate, path, timeoutMillis: patience, from, keepAlive }: FlowSpec): void {
   act({ type: "traffic/start", id, target, rate, path, timeoutMillis: patience, from, keepAlive })
 }
 
-/** Sends requests as the offer does. */
+/** Starts a flow to a target with the default settings. */
 export const sendTo = (target: string): string =>
   start({ target, rate: 10, path: "/", from: "inside", keepAlive: false })
 
-/** The same to a Service, and shows what becomes of them. */
+/** Starts a default flow to a Service, and opens the Traffic tab. */
 export function sendTraffic(service: ResourceView): void {
   sendTo(targetOf(world.getState().resources, service))
   showTab("traffic")

@@ -5,7 +5,7 @@ import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
 import { latencyText, rowsOf, type endpointsOf } from "./figures.ts"
 
-/** The charts' text twin: a row a second, newest first; kinds of failures by name. */
+/** The text alternative to the charts: one row per second, newest first, with failures by kind. */
 export function CourseTable({ flow }: { readonly flow: FlowView }) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)

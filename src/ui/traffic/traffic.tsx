@@ -14,7 +14,7 @@ import { CourseTable, EndpointTable } from "./tables.tsx"
 type Part = "charts" | "table" | "path"
 const parts: readonly Part[] = ["charts", "table", "path"]
 
-/** What users send and what becomes of it: charts, the same in words and as a table, and the way of single requests. */
+/** The Traffic tab: charts of user traffic, the same data as text and as a table, and traces of single requests. */
 export function Traffic() {
   const t = useText()
   const flows = useWorld((state) => state.traffic)
@@ -86,10 +86,10 @@ export function Traffic() {
         </div>
       )}
       <Outcome flow={flow} />
-      {/* The way of one request wants the room, to its last hop. */}
+      {/* A request trace needs the space to show all its hops. */}
       {part !== "path" && <LastOutage flow={flow} />}
       <section
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={t(`traffic>part>${part}`)}
         className="min-h-0 flex-1 overflow-y-auto px-3 pb-1 outline-offset-[-2px]"
@@ -159,7 +159,7 @@ function Controls({ flow }: { readonly flow: FlowView }) {
   )
 }
 
-/** Words follow at most so often, for who hears them. */
+/** The shortest interval between updates of the summary, which screen readers announce. */
 const gapMillis = 2_000
 
 function Outcome({ flow }: { readonly flow: FlowView }) {
@@ -178,7 +178,9 @@ function Outcome({ flow }: { readonly flow: FlowView }) {
   )
 }
 
-/** What became of the last ten seconds: anew every two seconds of the wall, and at once where another moment or flow is shown. */
+/**
+ * A summary of the last ten seconds. It updates every two wall seconds, and at once after a seek or a change of flow.
+ */
 function useOutcome({ id }: FlowView): string | undefined {
   const t = useText()
   const stands = useWorld(({ playing, skipping, now }) => (playing || skipping ? undefined : now))

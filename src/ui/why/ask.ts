@@ -6,7 +6,7 @@ import { settings } from "../state/settings.ts"
 import type { Question } from "../../why/contract.ts"
 import type { Asked } from "./question.ts"
 
-/** Opens the answer in place of the details. */
+/** Opens the explanation in place of the inspector. */
 function ask(asked: Asked): void {
   settings.setState({ asked, panelOpen: true, panel: "details", sheet: "details" })
 }
@@ -20,7 +20,7 @@ function contextOf(pod: PodView | undefined): string {
   return pod.look === "failed" ? "failed" : "Pod"
 }
 
-/** Why an object is here, and what it waits for. A machine stands for the Node that is kept of it. */
+/** Asks why an object exists and what it is waiting for. For a machine, the object is its Node. */
 export function askObject(key: string): void {
   const pod = world.getState().pods.get(key)
   ask({
@@ -52,7 +52,7 @@ export function askHop({ id, sentAt, label, kind, from, fromProcess, to, toProce
   ask({ question: { type: "event", event: id, at: sentAt }, say: "why>ask>packet", about })
 }
 
-/** Of what is chosen: W. */
+/** Asks about the selection (the W shortcut). */
 export function askSelection(): void {
   const { selection } = settings.getState()
   const key = selection === undefined ? undefined : keyToAsk(selection)
@@ -60,7 +60,7 @@ export function askSelection(): void {
   else askObject(key)
 }
 
-/** The object that a selection is about: of a machine its Node, of an electing process its Lease. */
+/** The object to explain for a selection: a machine's Node, or the Lease of a process with leader election. */
 export function keyToAsk(selection: string): string | undefined {
   const { hosts, nodes } = world.getState()
   const subject = subjectOf(selection, hosts)

@@ -8,7 +8,7 @@ import { useText } from "../text.ts"
 import { clockText, elapsedText } from "../time.ts"
 import { go, point } from "./go.ts"
 
-/** A story told backwards, one sentence a line; each leads to its moment. */
+/** A causal chain from effect to cause, one sentence per row. Each row seeks to its time. */
 export function ChainView({ chain: { sentences } }: { readonly chain: Chain }) {
   const t = useText()
   return (
@@ -51,7 +51,7 @@ function SentenceView({ sentence }: { readonly sentence: Sentence }) {
   )
 }
 
-/** What whoever decided had read, folded away: each object in the revision that it knew. */
+/** The objects that the deciding component read, each with the revision that it saw. Collapsed by default. */
 function Evidence({ sentence: { read } }: { readonly sentence: Sentence }) {
   const t = useText()
   const kinds = useWorld(({ booted }) => booted?.kinds)

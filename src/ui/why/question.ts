@@ -1,7 +1,7 @@
 import type { Message } from "../../messages/say.ts"
 import type { Question } from "../../why/contract.ts"
 
-/** A question, and how it is said: it stands over its answer. */
+/** A question, with the message that is shown as the heading of its explanation. */
 export interface Asked {
   readonly question: Question
   readonly say: Message

@@ -6,7 +6,7 @@ import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
 import { go, point } from "./go.ts"
 
-/** Reasons, each with the reasons that it has itself below it. What nodes have against a Pod is a table. */
+/** A tree of reasons. The nodes that rejected a Pod are shown as a table. */
 export function Reasons({ reasons, top = false }: { readonly reasons: readonly Reason[]; readonly top?: boolean }) {
   const refusals = reasons.filter(({ say }) => say === "not/node-refuses")
   const others = reasons.filter((reason) => !refusals.includes(reason))
@@ -63,7 +63,7 @@ function Since({ at, subject }: { readonly at: NonNullable<Reason["since"]>; rea
   )
 }
 
-/** Nodes × plugins: who would not have the Pod where, in Kubernetes' words. */
+/** The plugin and Kubernetes message with which each node was rejected. */
 function Refusals({ refusals }: { readonly refusals: readonly Reason[] }) {
   const t = useText()
   return (

@@ -4,19 +4,19 @@ import type { Question, Story } from "../../why/contract.ts"
 import { why } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 
-/** Sooner than that an answer needs no word; after the second, history is being run again. */
+/** A loading message appears after the first delay. After the second, history is presumably being replayed. */
 const slowMillis = 500
 const verySlowMillis = 3_000
 
 export interface Answer {
-  /** `lost`: the world ended before it was answered. */
+  /** `lost` means that the world closed before the response arrived. */
   readonly state: "asked" | "slow" | "very slow" | "answered" | "lost"
-  /** Undefined where nothing is known. */
+  /** Undefined if nothing is known. */
   readonly story: Story | undefined
   readonly askedAt: Micros
 }
 
-/** The story that answers a question, as of the moment at which it was asked. */
+/** The explanation for a question, as of the time when it was asked. */
 export function useStory(question: Question): Answer & { readonly again: () => void } {
   const [asking, setAsking] = useState(0)
   const [answer, setAnswer] = useState<Answer>(() => ({
@@ -40,7 +40,7 @@ export function useStory(question: Question): Answer & { readonly again: () => v
       open = false
       done()
     }
-    // oxlint-disable-next-line react/exhaustive-deps -- a question is another component (its key) where it is another one.
+    // oxlint-disable-next-line react/exhaustive-deps -- a new question remounts this component through its key
   }, [asking])
   return { ...answer, again: () => setAsking((count) => count + 1) }
 }

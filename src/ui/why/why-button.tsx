@@ -1,7 +1,7 @@
 import { CircleHelp } from "lucide-react"
 import { useText } from "../text.ts"
 
-/** Asks why: `of` says of what, for ears; the word alone where the place says it to the eye. */
+/** A "Why?" button. `of` is the full question, for screen readers and the tooltip. */
 export function WhyButton({
   of,
   onAsk,

@@ -11,15 +11,15 @@ import { ChainView } from "./chain.tsx"
 import { Reasons } from "./reasons.tsx"
 import { useStory } from "./use-story.ts"
 
-/** The answer to a question, in place of the details of what it is about. */
+/** The explanation for a question, shown in place of the inspector. */
 export function WhyPanel({ asked }: { readonly asked: Asked | "nothing" }) {
   const t = useText()
   const heading = useRef<HTMLHeadingElement>(null)
-  // Whoever asked by key reads on here; screen readers hear the question.
+  // Focus the heading, so that keyboard users continue here and screen readers announce the question.
   useEffect(() => heading.current?.focus(), [asked])
   return (
     <section
-      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls takes the focus
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
       tabIndex={0}
       aria-label={t("why>title")}
       className="h-full overflow-y-auto px-4 pt-2 pb-6 outline-offset-[-2px] compact:px-3"
@@ -103,7 +103,7 @@ function AskAgain({ again }: { readonly again: () => void }) {
   )
 }
 
-/** An answer is of its moment: when time has gone on, it can be asked for again. */
+/** The time of the explanation, with a Refresh button once the time has changed. */
 function AskedAt({ at, again }: { readonly at: number; readonly again: () => void }) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
@@ -127,7 +127,7 @@ function Nothing() {
   )
 }
 
-/** What it waits for comes first: it is what can be done something about. */
+/** Shows what the object is waiting for first, since the user can act on that. */
 function StoryView({ story: { subject, chains, waits } }: { readonly story: Story }) {
   const t = useText()
   const told = chains.filter(({ sentences }) => sentences.length > 0)

@@ -1,8 +1,8 @@
 import { useLayoutEffect, type Ref } from "react"
 
-/** Stands for a button that is in the page already: what opens lies beside it, and gives the focus back to it. */
+/** Uses an existing button as a Radix trigger, so that the popup is anchored to it and returns focus to it. */
 export function Borrowed({ button, ref }: { readonly button: HTMLElement; readonly ref?: Ref<HTMLElement> }) {
-  // Never taken back: the focus returns after all this is gone.
+  // The ref is never cleared, because focus returns after this has unmounted.
   useLayoutEffect(() => {
     if (typeof ref === "function") ref(button)
     else if (ref) ref.current = button

@@ -3,13 +3,13 @@ import type { ComponentProps } from "react"
 
 interface Props extends ComponentProps<"button"> {
   readonly icon: LucideIcon
-  /** What it does: its name and its tooltip. */
+  /** Its accessible name and tooltip. */
   readonly label: string
-  /** The key that does the same. */
+  /** Its keyboard shortcut. */
   readonly press?: string | undefined
 }
 
-/** A button that shows only its sign, and says its name to who rests on it (tips.tsx). */
+/** A button that shows only an icon, and its label as a tooltip (see tips.tsx). */
 export function IconButton({ icon: Icon, label, press, className = "", ...rest }: Props) {
   return (
     <button

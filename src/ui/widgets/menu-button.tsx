@@ -1,12 +1,12 @@
 import { useState, type ComponentProps, type ComponentType } from "react"
 
-/** What a menu is told by its button. */
+/** The props that a menu receives from its button. */
 export interface MenuProps {
   readonly button: HTMLElement
   readonly close: () => void
 }
 
-/** A button that opens a menu, which may be fetched only then. */
+/** A button that opens a menu, which may be loaded on demand. */
 export function MenuButton({
   menu: Menu,
   ...rest

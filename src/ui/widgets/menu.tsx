@@ -4,7 +4,7 @@ import { useState, type ComponentProps, type FocusEvent, type ReactNode } from "
 import { Borrowed } from "./borrowed.tsx"
 import type { MenuProps } from "./menu-button.tsx"
 
-/** A menu beside its button. It is there only while it is open. */
+/** A menu anchored to its button. It is mounted only while open. */
 export function Menu({ button, close, className = "", ...rest }: MenuProps & ComponentProps<typeof Dropdown.Content>) {
   const onFocus = useKeysGoOn()
   return (
@@ -20,7 +20,7 @@ export function Menu({ button, close, className = "", ...rest }: MenuProps & Com
           aria-label={button.ariaLabel ?? button.innerText}
           className={`floating appear z-40 max-h-(--radix-dropdown-menu-content-available-height) overflow-y-auto p-1 ${className}`}
           onFocus={onFocus}
-          // The button closes what it opened by itself.
+          // A click on the button already closes the menu.
           onInteractOutside={(event) =>
             event.target instanceof Node && button.contains(event.target) && event.preventDefault()
           }
@@ -31,7 +31,7 @@ export function Menu({ button, close, className = "", ...rest }: MenuProps & Com
   )
 }
 
-/** Whoever opened a menu by a key is at its first line. Gives what to do when the menu gets the focus. */
+/** Returns a focus handler that moves to the first item if the menu was opened with the keyboard. */
 export function useKeysGoOn(): (event: FocusEvent) => void {
   const [byKey] = useState(() => document.activeElement?.matches(":focus-visible") ?? false)
   return ({ target, currentTarget }) => {
@@ -43,7 +43,7 @@ export function useKeysGoOn(): (event: FocusEvent) => void {
 const choiceStyle =
   "flex items-center gap-2 rounded py-1 pr-3 pl-2 outline-none data-highlighted:bg-hover forced-colors:data-highlighted:outline-2"
 
-/** A line of a menu that is on or off, and leaves the menu open. */
+/** A checkbox item that leaves the menu open. */
 export function Choice({
   on,
   change,

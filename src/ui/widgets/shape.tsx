@@ -26,7 +26,9 @@ const colours: Readonly<Record<Status, string>> = {
   completed: "text-terminating",
 }
 
-/** The sign of a status: its shape says it, its colour says it again. For the eye alone; words stand beside it. */
+/**
+ * A status icon, distinguished by both shape and colour. It is hidden from screen readers, so it needs text next to it.
+ */
 export const StatusShape = memo(function StatusShape({
   status,
   size = 16,

@@ -1,7 +1,7 @@
 import { Play } from "lucide-react"
 import type { ComponentProps, ReactNode } from "react"
 
-/** A line at the edge of a view that says why nothing happens there, and offers what helps. */
+/** A notice at the edge of a view that explains why nothing is happening, and offers a fix. */
 export function Strip({
   sign,
   text,

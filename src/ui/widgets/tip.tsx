@@ -2,7 +2,7 @@ import * as Tooltip from "@radix-ui/react-tooltip"
 import { useEffect, useLayoutEffect, type ComponentProps, type RefCallback } from "react"
 import { Key } from "./icon-button.tsx"
 
-/** The name and the key of a button, beside it, for who rests on it. */
+/** The tooltip with a button's name and shortcut. */
 export function Tip({ button }: { readonly button: HTMLElement }) {
   return (
     <Tooltip.Provider delayDuration={500} skipDelayDuration={200}>
@@ -10,7 +10,7 @@ export function Tip({ button }: { readonly button: HTMLElement }) {
         <Tooltip.Trigger asChild>
           <Trigger button={button} />
         </Tooltip.Trigger>
-        {/* It does not fade in: one that still did when its button was left would close that of the next button, too. */}
+        {/* No fade-in: a tooltip still animating when the pointer leaves would also close the next button's. */}
         <Tooltip.Portal>
           <Tooltip.Content
             sideOffset={6}
@@ -25,7 +25,7 @@ export function Tip({ button }: { readonly button: HTMLElement }) {
   )
 }
 
-/** Read when the tip opens: what a button does may have changed since somebody came to it. */
+/** Reads the label when the tooltip opens, since it may have changed after the pointer arrived. */
 function Words({ button }: { readonly button: HTMLElement }) {
   const press = button.getAttribute("aria-keyshortcuts")
   return (
@@ -41,7 +41,7 @@ type Heard = Pick<
   "onPointerMove" | "onPointerLeave" | "onPointerDown" | "onFocus" | "onBlur" | "onClick"
 >
 
-/** Stands for the button, which is in the page already, and hands on what happens to it. */
+/** Uses an existing button as the tooltip's trigger, and forwards its events. */
 function Trigger({
   button,
   ref,
@@ -55,7 +55,7 @@ function Trigger({
         button.addEventListener(name.slice(2).toLowerCase(), hear as unknown as EventListener, { signal: ended.signal })
     return () => ended.abort()
   })
-  // Whoever came to the button did so before anybody listened here.
+  // The button was hovered or focused before these listeners were attached, so repeat that event.
   useEffect(() => {
     if (button.matches(":hover")) button.dispatchEvent(new PointerEvent("pointermove"))
     else if (button.matches(":focus-visible")) button.dispatchEvent(new FocusEvent("focus"))

@@ -3,13 +3,13 @@ import { late } from "../late.tsx"
 
 const Tip = late(async () => (await import("./tip.tsx")).Tip, { silent: true })
 
-/** Says the names of buttons that show only their signs: one at a time in the whole page, so that buttons themselves cost little. */
+/** Shows tooltips for icon buttons. One instance serves the whole page, which keeps the buttons cheap. */
 export function Tips() {
   const [button, setButton] = useState<HTMLElement>()
   useEffect(() => {
     const seek = ({ target }: Event): void => {
       const sought = target instanceof Element ? target.closest<HTMLElement>("[data-tip]") : null
-      // A tip stays with the button that was left, for the pointer may go into it; not with one that is gone.
+      // Keep the last button, since the pointer may move into its tooltip, unless the button has been removed.
       setButton((before) => sought ?? (before?.isConnected ? before : undefined))
     }
     const ended = new AbortController()
@@ -20,7 +20,7 @@ export function Tips() {
       (event) => event.target instanceof Element && event.target.matches(":focus-visible") && seek(event),
       { signal },
     )
-    // Who presses a button knows what it does.
+    // Hide the tooltip when a button is pressed.
     document.addEventListener("pointerdown", () => setButton(undefined), { signal, capture: true })
     return () => ended.abort()
   }, [])

@@ -1,10 +1,10 @@
 import type { ComponentProps } from "react"
 import { useLate } from "../use-late.ts"
 
-/** Who waits for less than this needs no sign that something goes on. */
+/** The progress bar appears only for a wait longer than this. */
 const patienceMillis = 500
 
-/** What one waits for, and after a moment a sign that it is still under way. */
+/** A loading message, with a progress bar after a short delay. */
 export function Waiting({ text, ...rest }: ComponentProps<"div"> & { readonly text: string }) {
   const late = useLate(true, patienceMillis)
   return (

@@ -3,7 +3,9 @@ import { useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { Key } from "./icon-button.tsx"
 
-/** How keys lead out of a field that takes the Tab key for itself: shown while the focus is in the `group/field` around it. */
+/**
+ * The keys that move focus out of a field that captures Tab. Shown while focus is inside the enclosing `group/field`.
+ */
 export function WayOut() {
   const t = useText()
   const isLesson = useClassroom(({ lesson }) => lesson !== undefined)

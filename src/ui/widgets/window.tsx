@@ -4,11 +4,11 @@ import { useState, type ReactNode } from "react"
 interface Props {
   readonly title: string
   readonly about?: string
-  /** Its width, and how its parts lie. */
+  /** The classes for its width and layout. */
   readonly className: string
   readonly testId: string
   readonly close: () => void
-  /** Where the focus goes then; by itself, back to where it was. */
+  /** Moves focus when it closes. By default, focus returns to where it was. */
   readonly leave?: () => void
   readonly children: ReactNode
 }
@@ -18,7 +18,7 @@ function opener(): Element | null {
   return document.querySelector("[aria-haspopup=menu][aria-expanded=true]") ?? document.activeElement
 }
 
-/** A window over the page, which keeps the focus until it is closed. It is there only while it is open. */
+/** A modal dialog that traps focus. It is mounted only while open. */
 export function Window({ title, about, className, testId, close, leave, children }: Props) {
   const [before] = useState(opener)
   return (

@@ -1,7 +1,7 @@
 import * as monaco from "monaco-editor/editor"
 import { configureMonacoYaml } from "monaco-yaml"
 import schemaUrl from "../kubernetes-schema.json?url"
-// oxlint-disable-next-line import/default -- Vite makes it
+// oxlint-disable-next-line import/default -- Vite generates the default export
 import YamlWorker from "./yaml.worker.ts?worker"
 
 /**

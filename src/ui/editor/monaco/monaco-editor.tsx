@@ -1,5 +1,5 @@
 import * as monaco from "monaco-editor/editor"
-// oxlint-disable-next-line import/default -- Vite makes it
+// oxlint-disable-next-line import/default -- Vite generates the default export
 import EditorWorker from "monaco-editor/editor/editor.worker.js?worker"
 import { useEffect, useLayoutEffect, useRef } from "react"
 import { useText } from "../../text.ts"
