@@ -1,7 +1,6 @@
 /**
  * Explanations of components' decisions, by evidence key. Each is a full sentence that names the component and what it
- * observed.
- * A suffix after the key is the decision's `context`.
+ * observed. A suffix after the key is the decision's `context`.
  */
 export const evidenceLines = {
   "operator/write":

@@ -1,7 +1,6 @@
 /**
  * The messages between an embedded cluster and its host page. Every message carries `orrery: 1`, the protocol version.
  * Messages with another version, or from an unexpected window or origin, are ignored.
- *
  * This file is published unchanged as `embed.d.ts`, so it contains only types.
  */
 

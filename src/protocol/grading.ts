@@ -10,7 +10,7 @@ export interface ExamView {
   readonly allowed: readonly ExamFeature[]
 }
 
-/** Answers the order `result`; undefined outside an exam. */
+/** The response to a `result` request; undefined outside an exam. */
 export interface ResultAnswer {
   readonly type: "result"
   readonly id: number

@@ -17,8 +17,7 @@ export type { TerminalOutput } from "../shell/terminal.ts"
 
 /**
  * A request from the page to the engine. The page sends one `frame` request per animation frame, with at most one in
- * flight.
- * Other requests show their effect in a later frame.
+ * flight. Other requests show their effect in a later frame.
  */
 export type Order =
   /**
@@ -100,8 +99,8 @@ export type Order =
 export type TerminalOrder =
   /**
    * Runs a command line on the laptop, or on the console of `host`. `shell` names a shell that keeps its variables,
-   * directory and aliases;
-   * without it a fresh one is used. `stdin` is the complete standard input; without it the command reads what is typed.
+   * directory and aliases; without it a fresh one is used. `stdin` is the complete standard input; without it the
+   * command reads what is typed.
    */
   | {
       readonly type: "run"
@@ -190,8 +189,8 @@ export interface Frame {
   readonly pods: readonly PodView[]
   readonly resources: readonly ResourceView[]
   /**
-   * Watched items that changed: objects ("nodes/node-1", "leases/kube-node-lease/node-1", "pods/ns/name"),
-   * and container logs ("logs/ns/pod/container") as `{ lines }`.
+   * Watched items that changed: objects ("nodes/node-1", "leases/kube-node-lease/node-1", "pods/ns/name"), and
+   * container logs ("logs/ns/pod/container") as `{ lines }`.
    */
   readonly objects: readonly ObjectView[]
   /** The parts of the requested diagram that changed. */

@@ -13,8 +13,8 @@ export interface Survey {
 
 /**
  * Measures failure impact without affecting the world. "now" measures the current state. "first" and "next" take down
- * one component at a time,
- * each starting from the time of "first". "none" ends the series. `address` is that of a Service with Pods.
+ * one component at a time, each starting from the time of "first". "none" ends the series. `address` is that of a
+ * Service with Pods.
  */
 export interface SurveyOrder {
   readonly type: "survey"

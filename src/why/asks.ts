@@ -7,8 +7,8 @@ import type { Reason } from "./contract.ts"
 import type { Change } from "./ledger.ts"
 
 /**
- * A request for history data that an explanation yields. This lets the page (whose world may span two workers),
- * tests and the CLI share the same logic.
+ * A request for history data that an explanation yields. This lets the page (whose world may span two workers), tests
+ * and the CLI share the same logic.
  */
 export type Ask =
   /** The causes of an event handled at `at`, across all hosts. */

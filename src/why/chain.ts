@@ -47,11 +47,9 @@ type Found =
 
 /**
  * Traces a change backwards: the change, the decision behind it, the change that prompted that decision, and so on,
- * until an external input
- * or a scenario step. Messages in between are skipped, as is unrelated work of their senders. A decision is relevant if
- * it read the object
- * or its owner. A change is relevant if the decision read that object or its owner.
- *
+ * until an external input or a scenario step. Messages in between are skipped, as is unrelated work of their senders. A
+ * decision is relevant if it read the object or its owner. A change is relevant if the decision read that object or its
+ * owner.
  * A decision's cause is the later of two: the event that woke its component, and the last significant change among the
  * objects that it read.
  */
@@ -72,8 +70,8 @@ export function* chainOf(
 }
 
 /**
- * Traces an event backwards, starting at its nearest notable cause. etcd can commit several writes in one event,
- * each with its own causes; `revision` selects one.
+ * Traces an event backwards, starting at its nearest notable cause. etcd can commit several writes in one event, each
+ * with its own causes; `revision` selects one.
  */
 export function* chainOfEvent(
   event: EventId,
@@ -157,8 +155,8 @@ function beginning({ at, host, process }: Step, { nameOf }: Scene): Sentence {
 }
 
 /**
- * Finds the next cause of the last reported item. A message trace misses the state that senders acted on,
- * so a later change to the object, or to what the decision read, takes precedence over the trace's result.
+ * Finds the next cause of the last reported item. A message trace misses the state that senders acted on, so a later
+ * change to the object, or to what the decision read, takes precedence over the trace's result.
  */
 function* lookBack(place: Place, seen: ReadonlySet<number>): Telling<Found> {
   const woke: Found = place.event === nothing ? { type: "nothing" } : yield* onTheWay(place, seen)
@@ -219,8 +217,8 @@ function behind(evidence: readonly Evidence[], place: Place): Evidence | undefin
 }
 
 /**
- * Whether a decision is behind the last reported item. For a change, it must have read the object or its owner.
- * For another decision, it must be by the same component about the same object.
+ * Whether a decision is behind the last reported item. For a change, it must have read the object or its owner. For
+ * another decision, it must be by the same component about the same object.
  */
 function belongs({ say, read }: Evidence, { change, decision }: Place): boolean {
   const keys = read.map(keyOfRead)

@@ -24,8 +24,8 @@ export interface Sentence extends Said {
 }
 
 /**
- * A causal chain from effect to cause: each sentence caused the one before it.
- * It ends at an external action, or with `say: "why/lost"` where the history is no longer recorded.
+ * A causal chain from effect to cause: each sentence caused the one before it. It ends at an external action, or with
+ * `say: "why/lost"` where the history is no longer recorded.
  */
 export interface Chain {
   /** The message key of the question that the chain answers: "why>here", "why>placed", "why>state". */

@@ -47,8 +47,8 @@ export interface Written {
 const changesMax = 50_000
 
 /**
- * The most recent changes and the events that caused them, indexed by revision, object and event.
- * For Leases only changes of holder are kept, because renewals would fill it.
+ * The most recent changes and the events that caused them, indexed by revision, object and event. For Leases only
+ * changes of holder are kept, because renewals would fill it.
  */
 export class Ledger {
   readonly #changes = new Map<number, Change>()

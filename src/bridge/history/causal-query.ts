@@ -29,8 +29,8 @@ const stretchMicros = seconds(20)
 const eventsPerTurn = 200
 
 /**
- * Answers "why?" questions about the current time. Everything since the last seek is already recorded.
- * Anything earlier is found by replaying it in scratch worlds, which do not affect the current one.
+ * Answers "why?" questions about the current time. Everything since the last seek is already recorded. Anything earlier
+ * is found by replaying it in scratch worlds, which do not affect the current one.
  */
 export class Historian {
   readonly #chronicle: Chronicle

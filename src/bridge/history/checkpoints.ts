@@ -20,8 +20,7 @@ const momentsMax = 192
 
 /**
  * A bounded set of checkpoints for all branches of a world. Their spacing grows with the distance from the end of their
- * branch.
- * A branch's first and last checkpoints are retained.
+ * branch. A branch's first and last checkpoints are retained.
  */
 export class Moments {
   #all: Moment[] = []

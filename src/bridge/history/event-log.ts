@@ -15,8 +15,8 @@ const widthMicrosMin = 1_000_000
 const pointsMax = 500
 
 /**
- * The bounded record of one branch: its event lines, its write activity and its ready Pods over time.
- * Events for which {@link covers} is true are already logged, so replaying them after a rewind adds nothing twice.
+ * The bounded record of one branch: its event lines, its write activity and its ready Pods over time. Events for which
+ * {@link covers} is true are already logged, so replaying them after a rewind adds nothing twice.
  */
 export class Annals {
   #lines: readonly Line[] = []

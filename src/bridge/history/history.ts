@@ -20,8 +20,7 @@ const eventsBetweenLooks = 100
 
 /**
  * All branches of a world, and its state at the current time. Before the end of a branch, recorded inputs are replayed
- * at their times,
- * and any new input forks. A seek replays from the nearest checkpoint.
+ * at their times, and any new input forks. A seek replays from the nearest checkpoint.
  */
 export class Chronicle {
   /** Called whenever this thread's shard is replaced, so that observers can attach to the new one. */
@@ -136,8 +135,8 @@ export class Chronicle {
   }
 
   /**
-   * Moves to another time on this or another branch, no later than its end, replaying as needed.
-   * If `shouldContinue` returns false on the way, nothing changes and the result is false.
+   * Moves to another time on this or another branch, no later than its end, replaying as needed. If `shouldContinue`
+   * returns false on the way, nothing changes and the result is false.
    */
   async seek(
     at: Micros,
@@ -185,9 +184,8 @@ export class Chronicle {
 
   /**
    * Creates a scratch world in the same workers, at a time on a branch or beyond its end. Running it further replays
-   * the branch's inputs.
-   * The current world is unaffected, and the caller must close the result. `yieldToTasks` is called regularly, since
-   * the replay may be long.
+   * the branch's inputs. The current world is unaffected, and the caller must close the result. `yieldToTasks` is
+   * called regularly, since the replay may be long.
    */
   async scratch(branch: number, at: Micros, turn: () => Promise<void>): Promise<Engine> {
     const engine = await this.#fork(this.#branches.get(branch), at)

@@ -53,9 +53,8 @@ export function leadersOf(flights: Iterable<Flight>): readonly Flight[] {
 
 /**
  * Paces slow motion along one causal chain. The first message of each kind is slow enough to see, repeats are faster,
- * and waits are compressed.
- * A long chain accelerates. Following ends when the chain has no more events, at a long wait, or after a simulated
- * minute.
+ * and waits are compressed. A long chain accelerates. Following ends when the chain has no more events, at a long wait,
+ * or after a simulated minute.
  */
 export class Follower {
   readonly #since: number

@@ -151,8 +151,7 @@ export class Tap {
   #processName(actor: ActorId): string {
     const host = this.#kernel.hosts[hostOf(actor) - 1]
     // For a host in another shard, only the units are known; their slots follow their start order. Static Pods have no
-    // fixed slot,
-    // but the API server is the only one that other hosts talk to.
+    // fixed slot, but the API server is the only one that other hosts talk to.
     const kept = host?.spec.kept?.find(({ name }) => name === "kube-apiserver")
     return slotOf(actor) === 0
       ? ""

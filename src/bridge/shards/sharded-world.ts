@@ -38,8 +38,8 @@ export interface Moment {
 
 /**
  * A world whose shards may run in several workers. It runs them window by window and delivers inputs at window
- * boundaries.
- * A replayed input is submitted one microsecond before its time, so the world never holds inputs from its future.
+ * boundaries. A replayed input is submitted one microsecond before its time, so the world never holds inputs from its
+ * future.
  */
 export class Engine {
   readonly shards: readonly Shard[]

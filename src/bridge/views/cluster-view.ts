@@ -133,8 +133,7 @@ export class View {
 
   /**
    * Logs the changes and `inputs` since the last poll, skipping those already logged. Returns whether anything
-   * interesting happened,
-   * and whether anything happened at all. `whole` means that the current instant is complete.
+   * interesting happened, and whether anything happened at all. `whole` means that the current instant is complete.
    */
   look(inputs: readonly Input[], whole: boolean): { readonly interesting: boolean; readonly busy: boolean } {
     if (this.#stale) this.#refresh()

@@ -24,8 +24,8 @@ const eventsPerLook = 200
 
 /**
  * Compares the current branch with another at the current time. The other branch runs in a scratch world that is then
- * discarded.
- * `eventLogs` has the logs of both; the other's may end earlier. `yieldToTasks` is called regularly during the replay.
+ * discarded. `eventLogs` has the logs of both; the other's may end earlier. `yieldToTasks` is called regularly during
+ * the replay.
  */
 export async function compareAt(
   chronicle: Chronicle,

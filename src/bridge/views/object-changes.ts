@@ -25,8 +25,8 @@ const sizeMax = 64_000
 const goneMax = 2_000
 
 /**
- * The page's copy of the objects in etcd. It queues each changed object once, in the order of its first change.
- * The cost is proportional to the changes, not to the number of objects.
+ * The page's copy of the objects in etcd. It queues each changed object once, in the order of its first change. The
+ * cost is proportional to the changes, not to the number of objects.
  */
 export class Objects {
   readonly #epochMicros: number

@@ -12,12 +12,12 @@ import { RemoteShard } from "../shards/remote-shard.ts"
 import type { Surroundings } from "./environment.ts"
 import type { Shard, ShardSetup } from "../shards/shard.ts"
 
-/** A world that keeps up with the clock looks at it so often: several times in a picture of the page. */
+/** How long a world that keeps up with the wall clock sleeps: a fraction of an animation frame. */
 const restMillis = 4
 
 /**
- * The most nodes of a world that has room in one worker. It runs two to four times as fast there, for every message to another worker has its
- * price; but a browser gives each only so much memory.
+ * The most nodes that fit in one worker. One worker is two to four times faster, because messages between workers are
+ * costly, but browsers limit each worker's memory.
  */
 const nodesOfOne = 1_000
 
@@ -37,7 +37,9 @@ const after = new MessageChannel()
 const waiting: (() => void)[] = []
 after.port1.onmessage = () => waiting.shift()?.()
 
-/** The same program once more, for the nodes of large worlds; and whether it has been loaded, which may take any time. */
+/**
+ * A second instance of this worker for the nodes of large worlds, and whether it has loaded. Loading may take any time.
+ */
 let second: Worker | undefined
 let isLoaded = false
 
@@ -49,7 +51,7 @@ const around: Surroundings = {
     after.port2.postMessage(null)
   },
   later: (action) => void setTimeout(action, restMillis),
-  // A frame without an origin can't start this program again.
+  // An iframe without an origin cannot start a second worker.
   workers: ({ nodes }) => (nodes > nodesOfOne && location.protocol !== "blob:" ? 2 : 1),
   others: openNodes,
 }
@@ -68,7 +70,7 @@ function openNodes(part: ShardSetup): readonly Shard[] {
   return [new RemoteShard(port1)]
 }
 
-/** The page asks whether the engine lives: all of it does if its farthest worker answers. */
+/** Answers the page's liveness ping. With a second worker, the ping goes through both. */
 function answerPing(ping: Ping): void {
   isWatched = true
   second?.postMessage(ping)

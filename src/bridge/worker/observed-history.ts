@@ -82,8 +82,7 @@ export class Past {
 
   /**
    * Seeks as far towards the target as the event log covers, and returns the time to which the caller must then run
-   * with logging.
-   * Returns undefined, with nothing changed, if `shouldContinue` cancels.
+   * with logging. Returns undefined, with nothing changed, if `shouldContinue` cancels.
    */
   async seek(wanted: Micros, branch: number, goesOn: () => boolean | Promise<boolean>): Promise<Micros | undefined> {
     const { chronicle } = this

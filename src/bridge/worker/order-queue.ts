@@ -10,8 +10,8 @@ interface Taker {
 }
 
 /**
- * Holds back actions, and the requests behind them, while the world fast-forwards.
- * Otherwise their effects would be over before the user could see them.
+ * Holds back actions, and the requests behind them, while the world fast-forwards. Otherwise their effects would be
+ * over before the user could see them.
  */
 export class Lobby {
   readonly #world: Taker

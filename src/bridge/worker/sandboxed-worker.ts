@@ -1,7 +1,6 @@
 /**
  * Starts an engine worker in an iframe that has no origin. Such a frame cannot load a worker from a URL, but an inline
- * worker
- * can import a script. The build emits the engine as such a script next to the page.
+ * worker can import a script. The build emits the engine as such a script next to the page.
  */
 export function startSandboxedWorker(): Worker {
   const urlOf = (file: string): string => JSON.stringify(new URL(file, location.href))

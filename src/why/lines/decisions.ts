@@ -4,8 +4,7 @@ import type { Said } from "../said.ts"
 
 /**
  * The event lines for a decision that a component made on its own observation. Most decisions are already reported by
- * the change
- * that they make (`Bound to node-2`), so this covers only those whose reason would otherwise be lost.
+ * the change that they make (`Bound to node-2`), so this covers only those whose reason would otherwise be lost.
  */
 export function linesOfDecision({ say, about, read }: Evidence): readonly Said[] {
   const [{ namespace = "" } = {}] = read

@@ -5,8 +5,7 @@ import type { Said } from "../said.ts"
 
 /**
  * The event lines for a change of a Pod. Changes of condition, phase or readiness are interesting, so they stop "Next
- * event".
- * Creation and deletion are not, because a decision or the learner's command has already reported them.
+ * event". Creation and deletion are not, because a decision or the learner's command has already reported them.
  */
 export function linesOfPod({ key: subject, object, before }: ObjectChange): readonly Said[] {
   const name = nameOf(object ?? before)

@@ -44,8 +44,8 @@ export function linesOfReplicaSet({ key: subject, object, before }: ObjectChange
 }
 
 /**
- * Reports the number of a Service's ready Pods, which is interesting when it rises from or falls to zero.
- * Endpoints that are not Pods, such as the API servers, do not come from a controller and are ignored.
+ * Reports the number of a Service's ready Pods, which is interesting when it rises from or falls to zero. Endpoints
+ * that are not Pods, such as the API servers, do not come from a controller and are ignored.
  */
 export function linesOfSlice({ object, before }: ObjectChange): readonly Said[] {
   const either = object ?? before

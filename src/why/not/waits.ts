@@ -42,8 +42,7 @@ const situations: readonly Situation[] = [
 
 /**
  * Finds what keeps an object from its desired state, from the current state alone. Empty if nothing does, or if the
- * object does not exist.
- * `subject` is an object key. Nested reasons are those of the objects that it waits for.
+ * object does not exist. `subject` is an object key. Nested reasons are those of the objects that it waits for.
  */
 export function waitsOf(subject: string, seen: Seen): readonly Reason[] {
   // Owners and dependents can wait for each other, so guard against cycles.
