@@ -21,8 +21,7 @@ const awaited: (() => Promise<void>)[] = []
 
 /**
  * A lazily loaded component. It is prefetched soon after the first heartbeat, or loaded earlier on demand, and then
- * renders synchronously.
- * Browsers cache failed imports, so only a reload can retry.
+ * renders synchronously. Browsers cache failed imports, so only a reload can retry.
  */
 export function late<Props extends object>(
   fetch: () => Promise<Part<Props>>,

@@ -14,8 +14,8 @@ export type Finder = (line: number, path: string) => Place
 
 /**
  * Locates the fields that messages refer to. Each document is parsed once, on first use. A missing field maps to its
- * nearest existing ancestor:
- * "spec.selector: Required value" is marked at `spec`. This module is loaded only when there is something to mark.
+ * nearest existing ancestor: "spec.selector: Required value" is marked at `spec`. This module is loaded only when there
+ * is something to mark.
  */
 export function findPlaces(text: string): Finder {
   const sources = new Map(splitDocuments(text).map((document) => [document.line, document.text]))

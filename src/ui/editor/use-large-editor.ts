@@ -14,9 +14,9 @@ const pauseMillis = 800
 let kept: { readonly Large: Large; readonly cursor: undefined } | undefined
 
 /**
- * Loads Monaco when the user first moves towards the editor, or once the cluster is running and the user is idle.
- * It is not preloaded during slow motion, which it would disturb. Until then, and always on small screens, the plain
- * editor is used.
+ * Loads Monaco when the user first moves towards the editor, or once the cluster is running and the user is idle. It is
+ * not preloaded during slow motion, which it would disturb. Until then, and always on small screens, the plain editor
+ * is used.
  */
 export function useLargeEditor(compact: boolean): {
   readonly Large: Large | undefined

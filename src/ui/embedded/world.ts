@@ -129,8 +129,7 @@ export function showMoment(engine: EngineHandle, at: Micros): void {
 
 /**
  * Puts a manifest in the editor, applies it and follows its effects, resuming playback if necessary. Manifests are
- * applied one at a time.
- * If one has errors, the editor opens and shows them.
+ * applied one at a time. If one has errors, the editor opens and shows them.
  */
 export function applyText(manifest: string): void {
   inTurn(async () => {

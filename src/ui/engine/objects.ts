@@ -4,10 +4,8 @@ import type { Frame, PodView, ResourceView } from "../../protocol/protocol.ts"
 
 /**
  * The page's copy of the cluster's objects, sorted by key and indexed for components. Applying a frame costs only as
- * much as it changes.
- * Untouched tables keep their identity, so a component that selects `podsOn.get("node-1")` re-renders only for that
- * node.
- * Only {@link mergeChanged} modifies a table.
+ * much as it changes. Untouched tables keep their identity, so a component that selects `podsOn.get("node-1")`
+ * re-renders only for that node. Only {@link mergeChanged} modifies a table.
  */
 export interface ObjectsSeen {
   readonly pods: Table<string, PodView>

@@ -18,8 +18,8 @@ export interface Trace {
 }
 
 /**
- * The messages that the diagram draws: those in flight, and fading traces of those that have arrived.
- * It is not React state, because it changes every frame and only the canvas reads it.
+ * The messages that the diagram draws: those in flight, and fading traces of those that have arrived. It is not React
+ * state, because it changes every frame and only the canvas reads it.
  */
 export class Traffic {
   flying: readonly Hop[] = []

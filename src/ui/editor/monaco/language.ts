@@ -25,8 +25,7 @@ type Monaco = Parameters<typeof configureMonacoYaml>[0]
 
 /**
  * Since 0.55, Monaco expects a started worker, but monaco-yaml 5 still passes a module name, so this copy of the API
- * starts ours.
- * The worker's first message only initializes its module; the second configures it.
+ * starts ours. The worker's first message only initializes its module; the second configures it.
  */
 function withOwnWorker(): Monaco {
   const createWebWorker = ({ createData }: { readonly createData?: unknown }): unknown => {
