@@ -3,8 +3,7 @@ import { settings, useSettings, type SizedPane } from "../state/settings.ts"
 
 /**
  * The resize handles between panes, for pointer and keyboard. They are an overlay, between empty spacers of the panes'
- * sizes,
- * so the page is usable before they load and nothing shifts when they do.
+ * sizes, so the page is usable before they load and nothing shifts when they do.
  */
 export function Borders() {
   const panelOpen = useSettings((state) => state.panelOpen)

@@ -9,8 +9,8 @@ const firstLesson = "first-minutes"
 const key = "been-here"
 
 /**
- * Whether this is the browser's first visit, and not from a shared link. It returns true only once.
- * Without working storage it returns false, or every visit would count as the first.
+ * Whether this is the browser's first visit, and not from a shared link. It returns true only once. Without working
+ * storage it returns false, or every visit would count as the first.
  */
 export function isNewcomer(): boolean {
   const isNew = storage.getItem(key) === null && location.hash.length < 2
@@ -19,9 +19,8 @@ export function isNewcomer(): boolean {
 
 /**
  * Opens the lesson or scenario in the URL ("?lesson=silent-node", "?scenario=zone-loss"), the first lesson for a
- * newcomer, or the lesson
- * in progress in the open cluster. The pane opens at once to avoid a layout shift, and the lesson starts when the
- * cluster is ready.
+ * newcomer, or the lesson in progress in the open cluster. The pane opens at once to avoid a layout shift, and the
+ * lesson starts when the cluster is ready.
  */
 export async function arrive(newcomer: boolean, begun: Promise<void>): Promise<void> {
   const said = new URLSearchParams(location.search)

@@ -116,8 +116,8 @@ async function folderOf(id: string): Promise<string | undefined> {
 }
 
 /**
- * Opens a lesson by its ID, which is stable even if its folder is renamed. `restart` starts from the beginning.
- * If there is no such lesson, shows the course page and returns false.
+ * Opens a lesson by its ID, which is stable even if its folder is renamed. `restart` starts from the beginning. If
+ * there is no such lesson, shows the course page and returns false.
  */
 export async function openLessonNamed(id: string, anew = false): Promise<boolean> {
   const isWanted = takeTurn()

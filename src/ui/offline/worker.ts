@@ -1,11 +1,9 @@
 /**
  * The service worker. It caches the whole build, so that the page opens offline. It is built as `sw.js` next to the
  * page, prefixed with the list of files.
- *
  * A page never mixes files of two builds. Documents come from the network if possible, so that updates apply at once,
- * and otherwise from
- * the newest fully cached build. Everything they refer to has a content hash in its name, so it is the same in every
- * build's cache.
+ * and otherwise from the newest fully cached build. Everything they refer to has a content hash in its name, so it is
+ * the same in every build's cache.
  */
 declare const site: {
   readonly version: string

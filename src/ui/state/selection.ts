@@ -11,8 +11,8 @@ export type Subject =
     }
 
 /**
- * Parses a selection key: "node-2", "control-plane/etcd", "pods/default/web-1", "namespaces/shop".
- * Machine names are checked first, so that "control-plane/etcd" is not taken for an object.
+ * Parses a selection key: "node-2", "control-plane/etcd", "pods/default/web-1", "namespaces/shop". Machine names are
+ * checked first, so that "control-plane/etcd" is not taken for an object.
  */
 export function subjectOf(key: string, hosts: { has(name: string): boolean }): Subject {
   const [first = "", second, third] = key.split("/")

@@ -20,8 +20,7 @@ interface Staged {
 
 /**
  * Opens a new cluster, or reuses an untouched one, and runs the scenario's setup. Resolves once the scenario's clock
- * has started.
- * False if another cluster is opened first, or if the scenario is refused.
+ * has started. False if another cluster is opened first, or if the scenario is refused.
  */
 export async function stagePlay({ seed, cluster, start, opened }: Staged): Promise<boolean> {
   const { booted: before } = world.getState()

@@ -4,8 +4,8 @@ const prefix = "orrery."
 const memory = new Map<string, string>()
 
 /**
- * localStorage, with an in-memory fallback for frames and modes in which it throws. An embed always uses memory,
- * so that it starts as its author configured it and stores nothing.
+ * localStorage, with an in-memory fallback for frames and modes in which it throws. An embed always uses memory, so
+ * that it starts as its author configured it and stores nothing.
  */
 export const storage = {
   getItem(key: string): string | null {

@@ -3,8 +3,7 @@ import { characterWidth } from "./width.ts"
 
 /**
  * Gives xterm the same character widths that the line editor uses. In a property, the lowest bit is whether the
- * character
- * joins the previous one, and the bits above it are their combined width.
+ * character joins the previous one, and the bits above it are their combined width.
  */
 export const widths: IUnicodeVersionProvider = {
   version: "orrery",
