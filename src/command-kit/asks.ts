@@ -1,4 +1,4 @@
-// What kubectl needs it asks for as any command of a terminal does.
+// kubectl performs I/O by yielding the same effects as any other terminal command.
 export {
   complain,
   instantNow,

@@ -2,14 +2,16 @@ import { goQuote } from "../api/go-text.ts"
 import type { Status } from "../api/meta.ts"
 import type { NetError } from "../net/sockets.ts"
 
-/** One thing that went wrong. `message` stands without "error: ", which depends on whether it comes alone. */
+/**
+ * One error of a command. `message` has no "error: " prefix, because that is added only when there is a single error.
+ */
 export type Trouble =
   | { readonly type: "status"; readonly status: Status }
   | { readonly type: "unreachable"; readonly server: string; readonly error: NetError }
-  /** `bare`: says it without "error: ". */
+  /** With `bare`, the message is printed without "error: ". */
   | { readonly type: "text"; readonly message: string; readonly bare?: true }
 
-/** Ends a command: what it still has to complain of. Caught in one place (kubectl.ts). */
+/** Ends a command, with the failures that remain to be printed. Caught at the top level, in kubectl.ts. */
 export class CommandError extends Error {
   readonly troubles: readonly Trouble[]
   readonly exit: number
@@ -23,11 +25,11 @@ export class CommandError extends Error {
 
 export const refuse = (message: string): CommandError => new CommandError([{ type: "text", message }])
 
-/** Misuse of a command: says where its usage is explained. */
+/** A usage error, which points to the command's help. */
 export const misuse = (command: string, message: string): CommandError =>
   refuse(`${message}\nSee 'kubectl ${command} -h' for help and examples`)
 
-/** The whole complaint as kubectl prints it. Upstream: cmdutil.CheckErr. */
+/** Formats all failures as kubectl prints them. Upstream: cmdutil.CheckErr. */
 export function complaintText(troubles: readonly Trouble[]): string {
   const [only] = troubles
   if (!only) return ""
@@ -44,7 +46,7 @@ function aloneText(trouble: Trouble): string {
     : listedText(trouble)
 }
 
-/** One complaint among several. Upstream: messageForError. */
+/** Formats one failure among several. Upstream: messageForError. */
 export function listedText(trouble: Trouble): string {
   if (trouble.type === "text") return trouble.message
   if (trouble.type === "unreachable") return unreachableText(trouble.server, trouble.error)
@@ -71,7 +73,9 @@ function invalidText({ details, message = "" }: Status): string {
   return texts.length === 1 ? `${about}: ${texts[0]}\n` : `${about}: \n${texts.map((text) => `* ${text}\n`).join("")}`
 }
 
-/** The same trouble with what was being done to what: `error when creating "web.yaml": …`. Upstream: AddSourceToErr. */
+/**
+ * Adds the operation and the source file to a failure: `error when creating "web.yaml": …`. Upstream: AddSourceToErr.
+ */
 export function withSource(trouble: Trouble, doing: string, source: string): Trouble {
   if (source === "") return trouble
   const say = (message: string): string => `error when ${doing} ${goQuote(source)}: ${message}`
@@ -80,11 +84,11 @@ export function withSource(trouble: Trouble, doing: string, source: string): Tro
   return { type: "text", message: say(listedText(trouble)) }
 }
 
-/** The trouble alone, without what sort of answer it was. Upstream: an error's own text. */
+/** A failure's message without the "Error from server" prefix. Upstream: the error's own text. */
 export const reasonText = (trouble: Trouble): string =>
   trouble.type === "status" ? (trouble.status.message ?? "") : listedText(trouble)
 
-/** The same with what was being done before it. Upstream: fmt.Errorf("failed to …: %v"). */
+/** Prefixes a failure's message with the operation that failed. Upstream: fmt.Errorf("failed to …: %v"). */
 export const wrapped = (trouble: Trouble, lead: string): Trouble => ({
   type: "text",
   message: `${lead}${reasonText(trouble)}`,

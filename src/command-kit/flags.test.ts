@@ -41,13 +41,13 @@ describe("flags", () => {
     ["-o yaml -o json", "output", "json"],
     ["--dry-run", "dry-run", "unchanged"],
     ["--dry-run=server", "dry-run", "server"],
-  ])("%s says %s is %s", (line, name, value) => {
+  ])("%s sets %s to %s", (line, name, value) => {
     const { flags, args } = parseFlags(line.split(" "), known)
     expect(flags.text(name)).toBe(value)
     expect(args).toEqual([])
   })
 
-  it("keeps words, takes no word for a flag that stands alone, and looks no further than --", () => {
+  it("keeps positional arguments, consumes no value for a boolean flag, and stops parsing at --", () => {
     const { flags, args } = parseFlags(["get", "--all", "pods", "-f", "a,b", "-fc", "-", "--", "-w"], known)
     expect(args).toEqual(["get", "pods", "-", "-w"])
     expect([flags.bool("all"), flags.bool("watch"), flags.list("filename")]).toEqual([true, false, ["a", "b", "c"]])
@@ -69,7 +69,7 @@ describe("flags", () => {
       'error: invalid argument "maybe" for "-w, --watch" flag: strconv.ParseBool: parsing "maybe": invalid syntax\n',
     ],
     [["--timeout=5"], 'error: invalid argument "5" for "--timeout" flag: time: invalid duration "5"\n'],
-  ])("%j is refused in pflag's words", (argv, message) => {
+  ])("rejects %j with pflag's message", (argv, message) => {
     expect(complaint(argv)).toBe(message)
   })
 })

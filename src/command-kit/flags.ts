@@ -3,24 +3,24 @@ import { parseDuration } from "../base/duration.ts"
 import type { Micros } from "../base/time.ts"
 import { refuse } from "./errors.ts"
 
-/** A flag that a command knows. `lone` is its value where it stands without one (`--dry-run`, `--all`). */
+/** The definition of a flag. `noOptDefault` is its value when it is given without one (`--dry-run`, `--all`). */
 export interface Flag {
   readonly name: string
   readonly short?: string
-  /** A "list" is said as "a,b" or several times, an "array" only several times. */
+  /** A "list" can be comma-separated or repeated; an "array" can only be repeated. */
   readonly type: "bool" | "text" | "whole" | "duration" | "list" | "array"
   readonly lone?: string
 }
 
-/** A command line that was read: what its flags say, and the words between them. */
+/** A parsed command line: its flags and positional arguments. */
 export interface Read {
   readonly flags: Flags
   readonly args: readonly string[]
-  /** How many of them stand before a `--`; undefined without one. */
+  /** The number of arguments before `--`; undefined if there is no `--`. */
   readonly dash: number | undefined
 }
 
-/** What the flags of a command line say. */
+/** The flag values of a command line. */
 export class Flags {
   readonly #values: ReadonlyMap<string, readonly string[]>
 
@@ -28,7 +28,7 @@ export class Flags {
     this.#values = values
   }
 
-  /** The same as if these had not been said. */
+  /** A copy without these flags. */
   without(...names: readonly string[]): Flags {
     return new Flags(new Map([...this.#values].filter(([name]) => !names.includes(name))))
   }
@@ -38,7 +38,7 @@ export class Flags {
     return new Flags(new Map([...this.#values, [name, [value]]]))
   }
 
-  /** They as words of a command line. */
+  /** The flags as command-line arguments. */
   words(): readonly string[] {
     return [...this.#values].flatMap(([name, values]) => values.map((value) => `--${name}=${value}`))
   }
@@ -47,7 +47,7 @@ export class Flags {
     return this.#values.has(name)
   }
 
-  /** The last value, as with all flags that may be said once. */
+  /** The flag's value. If a single-valued flag is repeated, the last value wins. */
   text(name: string, otherwise = ""): string {
     return this.#values.get(name)?.at(-1) ?? otherwise
   }
@@ -75,8 +75,8 @@ const trues = ["1", "t", "T", "true", "TRUE", "True"]
 const falses = ["0", "f", "F", "false", "FALSE", "False"]
 
 /**
- * Reads a command line as Go's pflag does: `--name=value`, `--name value`, `-n value`, `-nvalue`, `-n=value`, several letters at once, and
- * `--` before words that only look like flags. Throws what kubectl says where it cannot.
+ * Parses a command line as Go's pflag does: `--name=value`, `--name value`, `-n value`, `-nvalue`, `-n=value`, combined
+ * short flags, and `--` to end flag parsing. Throws kubectl's error for invalid input.
  */
 export function parseFlags(argv: readonly string[], known: readonly Flag[]): Read {
   const values = new Map<string, string[]>()
@@ -139,7 +139,7 @@ function keep(flag: Flag, value: string, values: Values): void {
   values.set(flag.name, [...known, ...(flag.type === "list" ? listOf(value) : [value])])
 }
 
-/** "a,b" are two; nothing is none. */
+/** Splits at commas. An empty string is an empty list. */
 const listOf = (value: string): readonly string[] => (value === "" ? [] : value.split(","))
 
 function whyNot({ type }: Flag, value: string): string | undefined {

@@ -20,7 +20,7 @@ export interface Subcommand {
   /** The arguments, for help. */
   readonly usage: string
   readonly summary: string
-  /** The least and the most arguments. */
+  /** The minimum and maximum number of arguments. */
   readonly args: readonly [number, number]
   readonly flags: readonly Flag[]
   run(invocation: Invocation): Run<void>

@@ -1,4 +1,4 @@
-/** How columns are set: the least width of a cell with its padding, and the padding. */
+/** Column layout: the minimum cell width including padding, and the padding. */
 export interface TabStyle {
   readonly minWidth: number
   readonly padding: number
@@ -10,8 +10,9 @@ export const tableStyle: TabStyle = { minWidth: 6, padding: 3 }
 export const describeStyle: TabStyle = { minWidth: 0, padding: 2 }
 
 /**
- * Sets lines whose cells end in tabs into columns, as Go's text/tabwriter does: a column is a run of consecutive lines that have a cell
- * there, and each run has a width of its own, at least the one that is `remembered` of that column. What follows a line's last tab is no cell.
+ * Aligns tab-terminated cells in columns, as Go's text/tabwriter does. A column is a run of consecutive lines that have
+ * a cell at that position. Each run has its own width, at least that in `minWidths`. Text after a line's last tab is
+ * not a cell.
  */
 export function tabulate(lines: readonly string[], style: TabStyle, remembered?: number[]): string {
   const rows = lines.map((line) => line.split("\t"))
@@ -46,7 +47,7 @@ const hasCell = (cells: readonly string[] | undefined, column: number): boolean 
   cells !== undefined && column < cells.length - 1
 
 const beyond = /[\ud800-\udbff]/
-// Nearly every cell is of letters that are one unit each.
+// Fast path: almost no cell contains surrogate pairs.
 const lengthOf = (text: string): number => (beyond.test(text) ? Array.from(text).length : text.length)
 
 const padded = (cell: string, width: number | undefined): string =>

@@ -1,7 +1,7 @@
 import type { FileProblem, Run } from "./asks.ts"
 import { refuse } from "./errors.ts"
 
-/** Writes a file and the directories above it, or ends the command. */
+/** Writes a file, creating its parent directories. Throws if that fails. */
 export function* writeFile(path: string, text: string): Run<void> {
   const failure = (yield { type: "keep", path, text }) as FileProblem | null
   if (failure) throw refuse(`open ${path}: ${failure.problem}`)

@@ -10,7 +10,7 @@ import type { Version } from "./semver.ts"
 
 export const helmVersion = "v4.2.0"
 
-/** What the cluster offers, or what `helm template` assumes. */
+/** The cluster's capabilities, or the defaults that `helm template` assumes. */
 export interface Capabilities {
   readonly kubeVersion: Version
   /** "apps/v1", and with a cluster also "apps/v1/Deployment". */

@@ -29,9 +29,9 @@ export interface Chart {
   /** values.yaml. */
   readonly values: JsonObject
   readonly files: FileTree
-  /** What Chart.yaml asks for. */
+  /** The dependencies that Chart.yaml declares. */
   readonly dependencies: readonly Dependency[]
-  /** What is in charts/. */
+  /** The subcharts in charts/. */
   readonly subcharts: readonly Chart[]
 }
 

@@ -87,7 +87,7 @@ export function* capabilitiesOf({ discovery, version }: Cluster): Run<Capabiliti
   }
 }
 
-/** What `helm template` and `helm lint` assume. */
+/** The capabilities that `helm template` and `helm lint` assume. */
 export function offlineCapabilities(flags: Flags): Capabilities {
   const text = flags.text("kube-version")
   const kubeVersion = text === "" ? defaultVersion : parseVersion(text)

@@ -1,4 +1,4 @@
-// What install, upgrade and rollback have in common.
+// The logic shared by install, upgrade and rollback.
 import { minutes, type Micros } from "../base/time.ts"
 import type { Run } from "../command-kit/asks.ts"
 import { errorMessage, withContext } from "../command-kit/error-context.ts"
@@ -67,7 +67,7 @@ export interface Failure {
   readonly message: string
 }
 
-/** Runs the hooks and writes the objects. Without `--wait`, Helm does not look at whether they work. */
+/** Runs the hooks and writes the objects. Without `--wait`, Helm does not check that they become ready. */
 export function* deploy(
   cluster: Cluster,
   flags: Flags,

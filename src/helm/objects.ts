@@ -63,7 +63,7 @@ export function* targetsOf({ discovery, namespace }: Cluster, manifest: string):
   return targets
 }
 
-/** What marks an object as part of a release. */
+/** The metadata that marks an object as part of a release. */
 const ownership = ({ name, namespace }: Release) =>
   [
     ["label", "app.kubernetes.io/managed-by", "Helm"],

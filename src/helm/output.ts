@@ -19,7 +19,7 @@ export function formatOf(flags: Flags): "table" | "json" | "yaml" {
   throw refuse(`invalid argument "${format}" for "-o, --output" flag: invalid format type`)
 }
 
-/** Prints `data` as `-o` asks, and `text` by default. */
+/** Prints `data` in the `-o` format, and `text` by default. */
 export function printAs(flags: Flags, data: Json, text: string): Run<void> {
   const format = formatOf(flags)
   return print(format === "table" ? text : format === "yaml" ? toYaml(data) : `${goJsonOfType(data)}\n`)

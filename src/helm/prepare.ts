@@ -1,4 +1,4 @@
-// From a chart and values to a revision that is ready to be deployed.
+// Builds a revision that is ready to deploy from a chart and values.
 import { goQuote } from "../api/go-text.ts"
 import type { JsonObject } from "../base/json.ts"
 import { complain, type Run } from "../command-kit/asks.ts"
@@ -57,7 +57,7 @@ export interface Request {
   readonly values: ValueMap
   readonly release: RenderInput["release"]
   readonly flags: Flags
-  /** Undefined renders without one. */
+  /** Undefined to render without a cluster. */
   readonly cluster: Cluster | undefined
 }
 

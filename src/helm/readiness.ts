@@ -1,4 +1,4 @@
-// When Helm takes an object to be ready. Upstream: kstatus, of kubernetes-sigs/cli-utils.
+// Helm's readiness checks. Upstream: kstatus, of kubernetes-sigs/cli-utils.
 import type { JsonObject } from "../base/json.ts"
 import { seconds, type Micros } from "../base/time.ts"
 import { instantNow, type Run } from "../command-kit/asks.ts"
@@ -26,7 +26,7 @@ function condition(object: JsonObject, type: string): unknown {
 
 const holds = (object: JsonObject, type: string): boolean => stringAt(condition(object, type), "status") === "True"
 
-/** The first status count that is below `wanted`. */
+/** The first status count that is below `desired`. */
 function shortOf(object: JsonObject, wanted: number, fields: Readonly<Record<string, string>>): Pending | undefined {
   const short = Object.entries(fields).find(([, field]) => count(object, field) < wanted)
   return short && inProgress(`${short[0]}: ${count(object, short[1])}/${wanted}`)

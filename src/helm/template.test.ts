@@ -191,7 +191,7 @@ test("a new chart passes lint and renders the same from its archive", () => {
   expect(run(files, "template", "redis").stdout).toContain("image: redis:7.4.5")
 })
 
-test("lint reports what is wrong, by file", () => {
+test("lint reports errors by file", () => {
   expect(run(chartWith("kind: Deployment\nmetadata: {name: A}"), "lint", "app")).toMatchObject({
     stdout: expect.stringMatching(
       /WARNING\] templates\/out.yaml: object name[^]*ERROR\] templates\/out.yaml: a Deployment must contain matchLabels/,
@@ -217,7 +217,7 @@ test.each([
   ],
   ["search hub nginx", "helm search hub is not simulated"],
   ["install a b --post-renderer x", "the flag --post-renderer is not simulated"],
-])("helm %s says what is not simulated", (line, message) => {
+])("helm %s reports that it is not simulated", (line, message) => {
   expect(run({}, ...line.split(" "))).toEqual({ stdout: "", stderr: expect.stringContaining(message), exit: 1 })
 })
 

@@ -146,7 +146,7 @@ const mapUnder = (values: ValueMap, key: string): ValueMap => {
   return isMap(value) ? value : {}
 }
 
-/** What templates see as `.Values`. A subchart gets the values under its name, and `global`. */
+/** The `.Values` of templates. A subchart gets the values under its name, and `global`. */
 export function computedValues(chart: Chart, given: ValueMap): ValueMap {
   const defaults = asValues(chart.values)
   const values = withDefaults(given, defaults)

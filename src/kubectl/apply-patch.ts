@@ -11,7 +11,7 @@ import { lastApplied } from "./last-applied.ts"
 import type { Manifest } from "./manifests.ts"
 import { goJson } from "../api/go-json.ts"
 
-/** What says nothing must not be created, or the next apply would find it gone. */
+/** Removes null fields. They must not be sent on create, or the next apply would find them missing. */
 export function withoutNulls(value: Json): Json {
   if (!isObject(value)) return value
   return Object.fromEntries(
@@ -19,7 +19,10 @@ export function withoutNulls(value: Json): Json {
   )
 }
 
-/** The three-way merge, or why there is none: by the kind's merge facts, or for kinds that have none by JSON merge. */
+/**
+ * Computes the three-way patch, or returns an error message. Uses the kind's strategic merge metadata, or JSON merge if
+ * it has none.
+ */
 export function patchFor(kind: ResourceType, current: JsonObject, modified: JsonObject): JsonObject | string {
   const note = lastApplied(current) ?? "{}"
   const failed = (why: string): string =>
@@ -36,7 +39,7 @@ export function patchFor(kind: ResourceType, current: JsonObject, modified: Json
   }
 }
 
-/** The object that a note holds, which anybody may have written; undefined where it is none. */
+/** Parses a last-applied annotation, which any client may have written. Undefined if it is not a JSON object. */
 function objectIn(note: string): JsonObject | undefined {
   try {
     const value = (JSON.parse(note) ?? {}) as Json
@@ -47,7 +50,7 @@ function objectIn(note: string): JsonObject | undefined {
   }
 }
 
-/** Where the merge facts of a type are; "" for one that kubectl was not built with. */
+/** The name of the schema with a type's merge metadata; "" for a type that is not compiled into kubectl. */
 const schemaOf = (kind: ResourceType): string => builtIn(kind)?.schema ?? ""
 
 export const patchType = (kind: ResourceType): string =>
@@ -58,7 +61,7 @@ export const patched = (kind: ResourceType, current: JsonObject, patch: JsonObje
     ? applyMerge(current, patch)
     : applyStrategic(current, patch, patchSchemaOf(definitionOf(schemaOf(kind))))) as JsonObject
 
-/** As a resource.Info prints itself. */
+/** Formats an object's identity as upstream's resource.Info.String does. */
 export function describeTarget({ kind, namespace, name }: Manifest): string {
   const version = apiVersionOf(kind.group, kind.version)
   const lead = kind.group === "" ? `/${version}` : version

@@ -15,17 +15,17 @@ import type { Connection } from "./kubeconfig.ts"
 export type Query = Parameters<typeof queryText>[0]
 export type Attempt = { readonly ok: true; readonly body: Json } | { readonly ok: false; readonly trouble: Trouble }
 
-/** How an object is wanted. */
+/** Options for getting one object. */
 export interface Wanted {
   readonly accept?: string
   readonly query?: Query
   readonly subresource?: string
 }
 
-/** How many objects a list brings at once. */
+/** The page size of list requests. */
 const chunk = 500
 
-/** One command's requests: says what the server warns of, once each, and knows what its refusals look like. */
+/** The API client of one command. Prints each server warning once and converts error responses to failures. */
 export class Client {
   readonly #connection: Connection
   readonly #warned = new Set<string>()
@@ -39,12 +39,12 @@ export class Client {
     return this.#connection.endpoint.server
   }
 
-  /** How long a request may take, its stream too; undefined without a limit. */
+  /** The timeout of a request, including its stream; undefined if there is none. */
   get limit(): Micros | undefined {
     return this.#connection.withinMicros
   }
 
-  /** Sends a request; what goes wrong is a value. */
+  /** Sends a request. Errors are returned, not thrown. */
   *attempt(method: Request["method"], path: string, body?: Json, contentType?: string): Run<Attempt> {
     const outcome = (yield { type: "http", request: this.#request(method, path, { body, contentType }) }) as Outcome
     const location = "error" in outcome || outcome.status !== 301 ? undefined : outcome.headers["location"]
@@ -69,17 +69,17 @@ export class Client {
     return yield* this.attempt("POST", path, { ...object, metadata })
   }
 
-  /** Reads something in the first of these forms that the server has; what goes wrong is a value. */
+  /** Sends a GET with the given Accept header. Errors are returned, not thrown. */
   *fetch(path: string, accept: string): Run<Attempt> {
     return yield* this.#judge((yield { type: "http", request: this.#request("GET", path, { accept }) }) as Outcome)
   }
 
-  /** Opens the one stream that a command may have open; gives its head. */
+  /** Opens a stream and returns its initial response. A command can have only one stream open. */
   *watch(path: string, accept = "application/json"): Run<Attempt> {
     return yield* this.#judge((yield { type: "watch", request: this.#request("GET", path, { accept }) }) as Outcome)
   }
 
-  /** The same for a stream that goes both ways: see the ask "upload". */
+  /** Opens a bidirectional stream. Input is sent with the "upload" effect. */
   *upgrade(path: string): Run<Attempt> {
     const request = this.#request("POST", path, {})
     return yield* this.#judge(
@@ -125,14 +125,17 @@ export class Client {
     return status < 400 ? { ok: true, body } : { ok: false, trouble: { type: "status", status: statusOf(outcome) } }
   }
 
-  /** Sends a request; what goes wrong ends the command. */
+  /** Sends a request and throws a CommandError if it fails. */
   *send(method: Request["method"], path: string, body?: Json, contentType?: string): Run<Json> {
     const attempt = yield* this.attempt(method, path, body, contentType)
     if (!attempt.ok) throw new CommandError([attempt.trouble])
     return attempt.body
   }
 
-  /** An object, or what is acceptable instead; where it is missing because its namespace is, that is said instead. */
+  /**
+   * Gets an object in an accepted format. If its namespace does not exist, returns the namespace's NotFound error
+   * instead.
+   */
   *get(
     kind: ResourceType,
     namespace: string,
@@ -147,7 +150,7 @@ export class Client {
     return !home.ok && isMissing(home.trouble) ? home : attempt
   }
 
-  /** All objects of a kind, a chunk at a time; of every namespace where none is named. */
+  /** Lists all objects of a kind, page by page. An empty namespace means all namespaces. */
   *list(kind: ResourceType, namespace: string, query: Query = {}): Run<List<ApiObject>> {
     const [first, ...more] = (yield* this.pages(kind, namespace, query)) as unknown as readonly [
       List<ApiObject>,
@@ -156,7 +159,7 @@ export class Client {
     return more.length === 0 ? first : { ...first, items: [first, ...more].flatMap(({ items }) => items) }
   }
 
-  /** The same as the answers that bring them, in what is acceptable. */
+  /** Lists objects and returns the response body of each page, in an accepted format. */
   *pages(kind: ResourceType, namespace: string, query: Query, accept = "application/json"): Run<readonly Json[]> {
     const pages: Json[] = []
     for (let from: string | undefined; ;) {
@@ -181,7 +184,10 @@ export class Client {
   }
 }
 
-/** Why an object of that name can't be asked for: an empty one would be the address of all of them. Upstream: client-go's Request.Name. */
+/**
+ * Validates a name for use in a request path. An empty name would address the whole collection. Upstream: client-go's
+ * Request.Name.
+ */
 export function whyNoName(name: string): Trouble | undefined {
   if (name === "") return { type: "text", message: "resource name may not be empty" }
   const reasons = isPathSegment(name)
@@ -190,7 +196,7 @@ export function whyNoName(name: string): Trouble | undefined {
     : { type: "text", message: `invalid resource name ${goQuote(name)}: [${reasons.join(" ")}]` }
 }
 
-/** A refused list says what it was a list of. */
+/** Adds the resource and the selectors to the error of a list request. */
 function whatWasSought(
   trouble: Trouble,
   { group, version, plural }: ResourceType,
@@ -209,7 +215,7 @@ export const isMissing = (trouble: Trouble): boolean =>
 export const isConflict = (trouble: Trouble): boolean =>
   trouble.type === "status" && trouble.status.reason === "Conflict"
 
-/** The Status of a refusal; one of our own where the body is none. */
+/** The Status of an error response. Synthesizes one if the body is not a Status. */
 function statusOf({ status, body }: HttpResponse): Status {
   if (status === 404 && !isFailure(body))
     return failure(404, "NotFound", "the server could not find the requested resource")

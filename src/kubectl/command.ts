@@ -5,44 +5,44 @@ import type { Discovery } from "./discovery.ts"
 import type { Flag, Flags } from "../command-kit/flags.ts"
 import { connectionFlags } from "./kubeconfig.ts"
 
-/** One of kubectl's commands: a file each, listed in commands/index.ts. */
+/** A kubectl command. Commands are defined in commands/ and listed in commands/index.ts. */
 export interface Command {
   /** One to three words: "apply", "rollout restart", "create secret tls". */
   readonly name: string
-  /** Other words for the same. */
+  /** Alternative names. */
   readonly aliases?: readonly string[]
-  /** Beside {@link commonFlags}. */
+  /** Flags in addition to {@link commonFlags}. */
   readonly flags: readonly Flag[]
-  /** Needs no server: what its connection would be is not asked. */
+  /** The command needs no server, so no connection is resolved for it. */
   readonly local?: true
-  /** Ends with exit code 0, or by throwing a CommandError. */
+  /** Returning means exit code 0. A failure throws a CommandError. */
   run(call: Call): Run<void>
 }
 
-/** A command as it was called. */
+/** One invocation of a command. */
 export interface Call {
   readonly command: string
   readonly flags: Flags
   readonly args: readonly string[]
-  /** How many of them stand before a `--`; undefined without one. */
+  /** The number of arguments before `--`; undefined if there is no `--`. */
   readonly dash: number | undefined
   readonly stdin: string | undefined
   readonly release?: Release
   readonly discovery: Discovery
   readonly client: Client
   readonly namespace: string
-  /** Whether the namespace was said, and so must be that of every object. */
+  /** Whether `--namespace` was given. If so, every object must be in that namespace. */
   readonly enforceNamespace: boolean
 }
 
-/** What every command understands. */
+/** The flags that every command accepts. */
 export const commonFlags: readonly Flag[] = [
   { name: "namespace", short: "n", type: "text" },
   { name: "v", short: "v", type: "whole" },
   ...connectionFlags,
 ]
 
-/** What the real one understands too. Here it would be without effect, so it is refused rather than passed over. */
+/** Flags of the real kubectl that would have no effect here. They are rejected rather than ignored. */
 export const flagsNotSimulated: readonly string[] = [
   "cache-dir",
   "disable-compression",
@@ -56,7 +56,7 @@ export const flagsNotSimulated: readonly string[] = [
   "username",
   "vmodule",
   "warnings-as-errors",
-  // What only some of the commands here understand.
+  // Only some of the commands here support these.
   "allow-missing-template-keys",
   "chunk-size",
   "edit",
@@ -78,13 +78,13 @@ export const flagsNotSimulated: readonly string[] = [
   "windows-line-endings",
 ]
 
-/** What is done in place of some of them, or when they will be there. */
+/** Hints that are appended to the error for some of the flags that are not simulated. */
 export const insteadOfFlag: Readonly<Record<string, string>> = {
   as: "RBAC is not enforced, so every authenticated user has full access",
   applyset: "use --prune with a label selector",
 }
 
-/** The same with one dash. */
+/** The short forms of flags that are not simulated. */
 export const shortFlagsNotSimulated: Readonly<Record<string, string>> = {
   "-i": "interactive",
   "-w": "watch",

@@ -49,7 +49,7 @@ test.each([
   ["get pods --context=w", ["--context=work"]],
   ["get nonsense ", []],
   ["nonsense ", []],
-] as const)("kubectl %s goes on with %j", (line, texts) => expect(after(line)).toEqual(texts))
+] as const)("completes kubectl %s to %j", (line, texts) => expect(after(line)).toEqual(texts))
 
-test("kinds say what they are", () =>
+test("labels resource type completions with their kind", () =>
   expect(completions(["get"], "replicas", around)).toEqual([{ text: "replicasets", what: "ReplicaSet" }]))

@@ -4,24 +4,24 @@ import { commands } from "./commands/index.ts"
 import type { ServedTypes } from "./discovery.ts"
 import type { Flag } from "../command-kit/flags.ts"
 
-/** What may stand at the end of a line; `what` says what it is. */
+/** A completion for the word being typed. `what` describes it. */
 export interface Candidate {
   readonly text: string
   readonly what?: string
 }
 
-/** What a completion knows of the cluster. */
+/** The data about the cluster and the local files that completion needs. */
 export interface Surroundings {
   readonly types: ServedTypes
-  /** That of the kubeconfig's context. */
+  /** The namespace of the kubeconfig's context. */
   readonly namespace: string
-  /** The names of a type's objects in a namespace; "" asks for all. */
+  /** The names of a type's objects in a namespace; "" means all namespaces. */
   readonly names: (type: ResourceType, namespace: string) => readonly string[]
   /** The containers of a Pod, init containers last. */
   readonly containers: (pod: string, namespace: string) => readonly string[]
   /** The contexts of the kubeconfig. */
   readonly contexts: () => readonly string[]
-  /** The files that begin with what is written of a path. */
+  /** The file paths that start with the typed prefix. */
   readonly paths: (written: string) => readonly string[]
 }
 
@@ -37,7 +37,7 @@ const fileFlags: readonly string[] = [
   "key",
 ]
 
-/** Commands whose arguments are Pods or nodes, without a type before them. */
+/** Commands whose arguments are Pod or node names, without a resource type. */
 const pods: readonly string[] = ["logs", "exec", "attach", "port-forward"]
 const nodes: readonly string[] = ["cordon", "uncordon", "drain"]
 /** Commands whose first argument is a context. */
@@ -49,7 +49,7 @@ const contextual: readonly string[] = [
   "config set-context",
   "config get-contexts",
 ]
-/** Commands that take a type, and then names of it. */
+/** Commands that take a resource type followed by names. */
 const typed: readonly string[] = [
   "get",
   "describe",
@@ -76,7 +76,7 @@ const typed: readonly string[] = [
 ]
 const outputs = ["json", "yaml", "name", "wide", "jsonpath=", "custom-columns=", "go-template="]
 
-/** What `kubectl` and these words may go on with, of which `current` is being written. */
+/** The completions for `current`, the word being typed after `kubectl` and `words`. */
 export function completions(words: readonly string[], current: string, around: Surroundings): readonly Candidate[] {
   const { command, args, flags, wants } = read(words)
   const namespace = flags.get("namespace") ?? around.namespace
@@ -96,7 +96,7 @@ export function completions(words: readonly string[], current: string, around: S
 
 interface ReadSoFar {
   readonly command: Command | undefined
-  /** Words that are no flags, behind those of the command. */
+  /** The positional arguments after the command's name. */
   readonly args: readonly string[]
   readonly flags: ReadonlyMap<string, string>
   /** The flag whose value comes next. */
@@ -128,13 +128,13 @@ function read(words: readonly string[]): ReadSoFar {
   return { command, args: plain.slice(command?.name.split(" ").length ?? 0), flags, wants }
 }
 
-/** The command that these words begin with: the one of most words. */
+/** The longest command name that these words start with. */
 const commandOf = (words: readonly string[]): Command | undefined =>
   commands
     .filter(({ name }) => name.split(" ").every((word, i) => word === words[i]))
     .toSorted((a, b) => b.name.length - a.name.length)[0]
 
-/** The words of commands behind those that are there: "rollout" has "status", "undo" … */
+/** The subcommands that can follow these words: "rollout" has "status", "undo" … */
 function nextWords(words: readonly string[]): readonly Candidate[] {
   const next = commands.flatMap(({ name }) => {
     const own = name.split(" ")
@@ -206,7 +206,7 @@ function argumentsOf(
     : namesOf(types.byName(first.toLowerCase())).filter(({ text }) => !args.includes(text))
 }
 
-/** Those that begin with what is written; a short name that is whole is one too. */
+/** The distinct candidates that start with the typed text, including an exact match. */
 function matching(current: string, candidates: readonly Candidate[]): readonly Candidate[] {
   const seen = new Set<string>()
   return candidates.filter(({ text }) => text.startsWith(current) && !seen.has(text) && seen.add(text))

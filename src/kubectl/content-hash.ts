@@ -4,8 +4,8 @@ import type { Json } from "../base/json.ts"
 import { goJson } from "../api/go-json.ts"
 
 /**
- * What `--append-hash` puts behind a name: forty bits of a hash of what the object holds, in digits and consonants only, so that it spells
- * nothing. Upstream: kubectl's hash package.
+ * The suffix that `--append-hash` adds to a name: 40 bits of a hash of the object's content. It uses only digits and
+ * consonants, so that it cannot spell a word. Upstream: kubectl's hash package.
  */
 export const contentHash = (content: Readonly<Record<string, Json>>): string =>
   bytesToHex(sha256(utf8ToBytes(goJson(content))))

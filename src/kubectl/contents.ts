@@ -5,7 +5,7 @@ import type { Call } from "./command.ts"
 import { refuse } from "../command-kit/errors.ts"
 import type { Flag } from "../command-kit/flags.ts"
 
-/** How `kubectl create configmap` and `secret generic` are told what they are to hold. */
+/** The flags that supply the data of `kubectl create configmap` and `secret generic`. */
 export const contentFlags: readonly Flag[] = [
   { name: "from-file", type: "list" },
   { name: "from-literal", type: "array" },
@@ -13,10 +13,10 @@ export const contentFlags: readonly Flag[] = [
   { name: "append-hash", type: "bool" },
 ]
 
-/** One more entry, refused where the key can't be one or is there already. */
+/** Adds an entry. Throws if the key is invalid or already present. */
 export type Add = (key: string, value: FileContent) => void
 
-/** Refuses sources that can't be taken together. */
+/** Rejects data sources that cannot be combined. */
 export function checkContents({ flags }: Call): void {
   if (flags.list("from-env-file").length > 0 && flags.list("from-file").length + flags.list("from-literal").length > 0)
     throw refuse("from-env-file cannot be combined with from-file or from-literal")
@@ -33,7 +33,7 @@ export function addLiterals(sources: readonly string[], add: Add): void {
   for (const source of sources) add(...parseLiteral(source))
 }
 
-/** Reads `path` (the key is its last part) or `key=path`; of a folder all its files. */
+/** Reads `path` (the key is its base name) or `key=path`. A directory adds all of its files. */
 export function* addFiles(sources: readonly string[], add: Add): Run<void> {
   for (const source of sources) {
     const [key, path] = parseFileSource(source)
@@ -67,7 +67,10 @@ function parseFileSource(source: string): readonly [key: string, path: string] {
   return [key, path]
 }
 
-/** Lines of `KEY=value`; a key alone takes its value from the shell. `what` ("config") is for messages. */
+/**
+ * Reads files of `KEY=value` lines. A key without a value takes it from the shell. `what` ("config") is used in error
+ * messages.
+ */
 export function* addEnvironmentFiles(sources: readonly string[], what: string, add: Add): Run<void> {
   for (const path of sources) {
     const text = yield* readFile(path)

@@ -1,6 +1,6 @@
 import type { JsonObject } from "../base/json.ts"
 
-/** What `kubectl debug` works on: an ephemeral container, a copy of a Pod, or a Pod on a node. */
+/** The target of `kubectl debug`: an ephemeral container, a copy of a Pod, or a Pod on a node. */
 export type DebugStyle = "ephemeral" | "copy" | "node"
 
 /** The fields that a profile sets in the debug container and in its Pod's spec. */

@@ -2,7 +2,7 @@ import { structuredPatch } from "diff"
 import { isObject, type JsonObject } from "../base/json.ts"
 import { toYaml } from "../api/yaml-writer.ts"
 
-/** An object as it is and as it would be; null where there is none. */
+/** An object's live state and its state after apply. `live` is null if the object does not exist. */
 export interface Compared {
   /** "apps.v1.Deployment.shop.web" */
   readonly name: string
@@ -10,13 +10,15 @@ export interface Compared {
   readonly merged: JsonObject
 }
 
-/** The folders in which a real kubectl lays both sides down for `diff`. */
+/** The directories to which the real kubectl writes both sides for `diff`. */
 export interface Folders {
   readonly live: string
   readonly merged: string
 }
 
-/** What `diff -u -N` says of two folders with such files, which come in order; "" where they are the same. Times of files are left out. */
+/**
+ * The output of `diff -u -N` for the objects, which must be sorted; "" if nothing differs. File timestamps are omitted.
+ */
 export function differenceText(all: readonly Compared[], folders: Folders): string {
   return all
     .map(({ name, live, merged }) => {
@@ -34,11 +36,11 @@ export function differenceText(all: readonly Compared[], folders: Folders): stri
     .join("")
 }
 
-/** One line needs no count; none stands after the line before. */
+/** A hunk range. A count of one is omitted, and an empty range starts at the preceding line. */
 const range = (start: number, count: number): string =>
   count === 1 ? String(start) : count === 0 ? `${Math.max(0, start - 1)},0` : `${start},${count}`
 
-/** The same two with a Secret's values hidden, so that one sees which differ and not how. */
+/** Masks a Secret's values on both sides, so that the diff shows only which keys differ. */
 export function masked({ name, live, merged }: Compared): Compared {
   const [before, after] = [dataOf(live), dataOf(merged)]
   const hide = (own: JsonObject, other: JsonObject, mark: string): JsonObject =>

@@ -9,16 +9,19 @@ import type { Run } from "../command-kit/asks.ts"
 import type { Client } from "./client.ts"
 import { CommandError } from "../command-kit/errors.ts"
 
-/** The types that a server serves, by the names that a learner may use. */
+/** The types that a server serves, with lookup by any name that a user may type. */
 export interface ServedTypes extends TypeNames {
   readonly all: readonly ResourceType[]
 }
 
-/** What kubectl knows of the server's types: asked for when a command first needs it, and kept for later ones. Upstream: client-go's CachedDiscoveryClient. */
+/**
+ * The server's resource types, fetched on first use and cached for later commands. Upstream: client-go's
+ * CachedDiscoveryClient.
+ */
 export class Discovery {
   readonly #client: Client
   #types: ServedTypes | undefined
-  /** Whether they are those that an earlier command was told. */
+  /** Whether the types came from an earlier command's cache. */
   #remembered = false
 
   constructor(client: Client) {
@@ -33,7 +36,7 @@ export class Discovery {
     return (this.#types = { ...nameTypes(known), all: known })
   }
 
-  /** What `look` finds among the types: where it finds nothing, the server may serve more by now. */
+  /** Searches the types with `lookup`. If cached types have no match, refetches them and searches again. */
   *find<T>(look: (types: ServedTypes) => T | undefined): Run<T | undefined> {
     const found = look(yield* this.types())
     if (found !== undefined || !this.#remembered) return found
@@ -52,7 +55,10 @@ export class Discovery {
   }
 }
 
-/** All that the server serves, a group's preferred version first. Servers that don't know how to tell it at once are asked for one version after the other. */
+/**
+ * Fetches all served types, each group's preferred version first. Without aggregated discovery, requests each group
+ * version separately.
+ */
 function* served(client: Client): Run<readonly ResourceType[]> {
   const all: ResourceType[] = []
   for (const root of ["/api", "/apis"]) {
@@ -175,17 +181,17 @@ function listed(group: string, version: string, { resources = [] }: Listed): Res
     }))
 }
 
-/** What kubectl knows of types without any server. */
+/** The types that kubectl knows without a server. */
 export const compiledTypes: ServedTypes = { ...builtinRegistry, all: builtinRegistry.kinds }
 
 /**
- * What kubectl was built with of a type: merge facts, scale paths, what is simulated. Undefined for types that only the server knows.
- * Upstream: the scheme of compiled-in types.
+ * The compiled-in definition of a type: merge metadata, scale paths and simulated fields. Undefined for types that only
+ * the server knows. Upstream: the scheme of compiled-in types.
  */
 export const builtIn = ({ group, version, plural }: ResourceType): Kind | undefined =>
   builtinRegistry.byResource(group, version, plural)
 
-/** The type that kubectl was built with and works with without asking a server. */
+/** Looks up a compiled-in type, which needs no discovery request. */
 export function compiledIn(apiVersion: string, kind: string): Kind {
   const known = builtinRegistry.byKind(apiVersion, kind)
   assert(known, `${kind} of ${apiVersion} is built in`)

@@ -7,8 +7,8 @@ import { runAgainst } from "./drive.ts"
 
 const answer = (status: number, body: Json): Outcome => ({ status, headers: {}, body })
 
-describe("kubectl, driven at once", () => {
-  it("sends what it is told to whoever answers, and collects what it says", () => {
+describe("kubectl, run synchronously", () => {
+  it("sends requests to the handler and collects the output", () => {
     const sent: Request[] = []
     const store = (request: Request): Outcome => {
       sent.push(request)
@@ -56,62 +56,62 @@ describe("kubectl, driven at once", () => {
 
   it.each<[what: string, argv: readonly string[], stdin: string, note: string, stderr: string]>([
     [
-      "a note that is no JSON",
+      "a last-applied annotation that is not JSON",
       ["apply", "-f-"],
       "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}",
       "oops",
       "original:\noops\nmodified:",
     ],
     [
-      "a note that is no object",
+      "a last-applied annotation that is not an object",
       ["apply", "-f-"],
       "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}",
       "[1]",
       "for: invalid JSON document",
     ],
     [
-      "an object without a name to be deleted",
+      "deleting an object without a name",
       ["delete", "-f-"],
       "{apiVersion: v1, kind: Pod, metadata: {labels: {a: b}}}",
       "{}",
       'error: error when deleting "STDIN": resource name may not be empty\n',
     ],
     [
-      "an object without a name to be applied",
+      "applying an object without a name",
       ["apply", "-f-"],
       "{apiVersion: v1, kind: Pod}",
       "{}",
       'from server for: "STDIN": resource name may not be empty\n',
     ],
     [
-      "a name that leads elsewhere",
+      "a name that is a relative path",
       ["delete", "pod", ".."],
       "",
       "{}",
       "error: invalid resource name \"..\": [may not be '..']\n",
     ],
     [
-      "a patch of a type that only JavaScript knows",
+      "a patch type named like an Object.prototype property",
       ["patch", "cm", "a", "--type=constructor", "-p", "{}"],
       "",
       "{}",
       'error: --type must be one of [json merge strategic], not "constructor"\n',
     ],
     [
-      "a file that only JavaScript knows",
+      "a missing file named like an Object.prototype property",
       ["apply", "-f", "constructor"],
       "",
       "{}",
       'error: the path "constructor" does not exist\n',
     ],
     [
-      "an object without metadata to be selected",
+      "a selector applied to an object without metadata",
       ["apply", "-l", "a=b", "-f-"],
       "{apiVersion: v1, kind: Namespace, metadata: null}",
       "{}",
       "error: no objects passed to apply\n",
     ],
-  ])("refuses %s, and sends nothing that writes", (_, argv, stdin, note, stderr) => {
+  ])("rejects %s and sends no writes", (_, argv, stdin, note, stderr) => {
     const written: string[] = []
     const store = ({ method, path }: Request): Outcome => {
       if (method !== "GET") written.push(`${method} ${path}`)
@@ -126,24 +126,21 @@ describe("kubectl, driven at once", () => {
   it.each([
     [2, 0, 3],
     [6, 1, 6],
-  ])(
-    "applies again where somebody else wrote meanwhile: %i conflicts end with exit code %i after %i tries",
-    (conflicts, exit, tries) => {
-      let patches = 0
-      const store = ({ method }: Request): Outcome => {
-        if (method !== "PATCH" || ++patches > conflicts) return answer(200, settings("{}"))
-        return answer(409, conflict({ group: "", resource: "configmaps" }, "a") as unknown as Json)
-      }
-      const said = runAgainst(
-        { argv: ["apply", "-f-"], stdin: "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {b: c}}" },
-        store,
-        instant(0),
-      )
-      expect([said.exit, patches]).toEqual([exit, tries])
-    },
-  )
+  ])("retries apply on conflict: %i conflicts end with exit code %i after %i tries", (conflicts, exit, tries) => {
+    let patches = 0
+    const store = ({ method }: Request): Outcome => {
+      if (method !== "PATCH" || ++patches > conflicts) return answer(200, settings("{}"))
+      return answer(409, conflict({ group: "", resource: "configmaps" }, "a") as unknown as Json)
+    }
+    const said = runAgainst(
+      { argv: ["apply", "-f-"], stdin: "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {b: c}}" },
+      store,
+      instant(0),
+    )
+    expect([said.exit, patches]).toEqual([exit, tries])
+  })
 
-  it("brings back a template with the annotations that it had, and leaves the Deployment its own", () => {
+  it("rollout undo restores a revision's template and annotations, and keeps the Deployment's own annotations", () => {
     const owner = { apiVersion: "apps/v1", kind: "Deployment", name: "web", uid: "u", controller: true }
     const template = (image: string): Json => ({
       metadata: { labels: { app: "web" } },

@@ -8,18 +8,18 @@ import { compiledTypes } from "./discovery.ts"
 import { kubectl, type KubectlArgs } from "./kubectl.ts"
 import { kubeconfigOf } from "./kubeconfig-text.ts"
 
-/** All that a command has said, at once. */
+/** The complete output of a command. */
 export interface Said {
   readonly stdout: string
   readonly stderr: string
   readonly exit: number
-  /** What came of each document of standard input. */
+  /** The result for each document of standard input. */
   readonly documents: readonly { readonly index: number; readonly status: Status | null }[]
 }
 
 /**
- * A call, what lies in the folder where kubectl is called, by path, its kubeconfig, and who edits texts. Whoever answers serves what kubectl was
- * built with, and is only asked for it with `asksForTypes`.
+ * The arguments and environment of a call: the files in the working directory by path, the kubeconfig, and the editor.
+ * The server is assumed to serve the compiled-in types; discovery requests are sent only with `usesDiscovery`.
  */
 export type Situation = KubectlArgs & {
   readonly files?: Readonly<Record<string, string>>
@@ -34,8 +34,8 @@ const kubeconfigPath = `${home}/.kube/config`
 const usual = JSON.stringify(kubeconfigOf("https://localhost:6443", "admin-token"))
 
 /**
- * Runs a command against whoever answers at once: a store that stands still, a recording, a test. Nothing can be followed there, so
- * commands that wait do not.
+ * Runs a command against a synchronous request handler, such as a snapshot, a recording or a test. Watches are not
+ * supported, so commands that would wait return immediately.
  */
 export function runAgainst(
   { files = {}, kubeconfig = usual, keepKubeconfig, edit, asksForTypes = false, ...args }: Situation,
@@ -58,7 +58,7 @@ export function runAgainst(
       case "instant":
         return now
       case "watch":
-        // Who wants to speak with a container is refused by the server itself.
+        // Pass exec and attach requests on, so that the server itself rejects them.
         return ask.request.headers["upgrade"] === undefined
           ? { status: 405, headers: {}, body: "this view of the cluster is read-only" }
           : answer(ask.request)
@@ -99,7 +99,7 @@ export function runAgainst(
   return { ...said, exit: step.value, documents }
 }
 
-/** Files that only can be read. */
+/** Handles file effects on a read-only file system. */
 function answerOf(files: Readonly<Record<string, string>>, ask: FileAsk): string | readonly string[] | FileProblem {
   const missing: FileProblem = { problem: "no such file or directory" }
   if (ask.type === "keep") return { problem: "read-only file system" }

@@ -10,14 +10,15 @@ import { objectPath, queryText } from "../api/path.ts"
 import { dryRunOf, type DryRun } from "./output.ts"
 import { chosen, type Target } from "./targets.ts"
 
-/** An object that a command works on, as the server has it. */
+/** An object that a command operates on, as fetched from the server. */
 export interface Subject extends Target {
   readonly object: ApiObject
 }
 
 /**
- * Fetches what a command line (or its `-f`) names and works on one after the other. What goes wrong with one does not keep it from the
- * others; all of it is said in the end. `alone` says what a kind without a name means: a mistake, or all objects of that kind. Upstream: a Visitor that continues on error.
+ * Fetches the objects that the arguments or `-f` name and calls `work` on each. A failure does not stop the others; all
+ * failures are reported at the end. `bareKind` sets whether a kind without a name is an error or means all objects of
+ * that kind. Upstream: a Visitor that continues on error.
  */
 export function* eachSubject(
   call: Call,
@@ -36,7 +37,7 @@ export function* eachSubject(
   if (troubles.length > 0) throw new CommandError(troubles)
 }
 
-/** The same where it is worth a word that a selector takes none. */
+/** Like {@link eachSubject}, but prints a notice if no objects match. */
 export function* eachSubjectOrNone(
   call: Call,
   args: readonly string[],
@@ -55,7 +56,10 @@ export function* eachSubjectOrNone(
   if (count === 0) yield* complain(`No resources found in ${call.namespace} namespace.\n`)
 }
 
-/** What a command line (or its `-f`) names, all of it before the work begins: a command that can't have all does nothing. */
+/**
+ * Fetches all objects that the arguments or `-f` name before any work starts, so that one failure prevents every
+ * change.
+ */
 export function* allSubjects(
   call: Call,
   args: readonly string[],
@@ -82,7 +86,7 @@ Example resource specifications include:
 
 export const localFlag: Flag = { name: "local", type: "bool" }
 
-/** What `-f` holds, as it stands there: with `--local` no server is asked. */
+/** The objects exactly as the `-f` manifests define them. With `--local`, no server is contacted. */
 export function* localSubjects(call: Call, args: readonly string[]): Run<readonly Subject[]> {
   if (dryRunOf(call) === "server")
     throw refuse("cannot specify --local and --dry-run=server - did you mean --dry-run=client?")
@@ -97,7 +101,7 @@ export function* localSubjects(call: Call, args: readonly string[]): Run<readonl
   }))
 }
 
-/** Works on what `-f` holds where `--local` says so, else on what the server has. */
+/** Calls `work` on the `-f` manifests with `--local`, and on the server's objects otherwise. */
 export function* eachOrLocal(
   call: Call,
   args: readonly string[],
@@ -134,7 +138,7 @@ function* sought(
 export const strategic = "application/strategic-merge-patch+json"
 export const merge = "application/merge-patch+json"
 
-/** Patches a subject, as the field manager that kubectl names after its command. */
+/** Patches an object. The default field manager is named after the command. */
 export function* patchSubject(
   call: Call,
   { kind, namespace, name }: Target,

@@ -16,31 +16,31 @@ import { report } from "./output.ts"
 import { goJsonIndented } from "../api/go-json.ts"
 import { toYaml } from "../api/yaml-writer.ts"
 
-/** What is edited, and how a change of it is sent. */
+/** The options of an edit session. */
 export interface Editing {
-  /** Stands at the top of the text. */
+  /** The comment at the top of the file. */
   readonly header: string
-  /** Sends an edited object; `patch` is what differs. */
+  /** Sends an edited object. `patch` holds the changes. */
   send(subject: Subject, edited: JsonObject, patch: JsonObject, contentType: string): Run<Attempt>
 }
 
-/** Why the text is opened again: what is wrong with one object. */
+/** An error in one object, shown when the file is reopened. */
 interface Reason {
   readonly head: string
   readonly details: readonly string[]
 }
 
-/** What came of one round. */
+/** The result of sending one round of edits. */
 interface Round {
   readonly reasons: readonly Reason[]
-  /** Whether something can be tried again as it is, or has nobody left to be sent to. */
+  /** The number of objects whose update can be retried unchanged. `missing` counts those that no longer exist. */
   readonly retryable: number
   readonly missing: number
 }
 
 /**
- * Lets the learner change objects in an editor, and sends what was changed. A text with which something is wrong is opened again with the
- * reasons on top, until it is right or nothing more is changed. Upstream: kubectl's editor package.
+ * Opens objects in an editor and sends the changes. An invalid file is reopened with the errors at the top, until it is
+ * valid or is saved unchanged. Upstream: kubectl's editor package.
  */
 export function* editSubjects(call: Call, subjects: readonly Subject[], editing: Editing): Run<void> {
   const isJson = call.flags.text("output") === "json"
@@ -88,7 +88,7 @@ function textOf(subjects: readonly Subject[], isJson: boolean): string {
   return isJson ? `${goJsonIndented(whole)}\n` : toYaml(whole)
 }
 
-/** Nobody edits who manages which field. */
+/** Removes managedFields, which users do not edit. */
 function bare(object: JsonObject): JsonObject {
   if (!isObject(object["metadata"])) return object
   const { managedFields: _hidden, ...metadata } = object["metadata"]
@@ -112,7 +112,7 @@ const withoutComments = (text: string): string =>
     .filter((line) => !line.trimStart().startsWith("#"))
     .join("\n")
 
-/** Whether two texts say the same, whatever their comments. */
+/** Whether two files have the same content, ignoring comments. */
 function sameText(a: string, b: string): boolean {
   const [one, other] = [readDocuments(a), readDocuments(b)]
   if (one.problem || other.problem) return withoutComments(a) === withoutComments(b)
@@ -209,7 +209,7 @@ function* keep(file: string, text: string): Run<boolean> {
   return ((yield { type: "keep", path: file, text }) as unknown) === null
 }
 
-/** Keeps what was written, says where, and ends the command. */
+/** Saves a copy of the edited file, prints its path, and returns the error to throw. */
 function* kept(file: string, text: string, trouble: Trouble): Run<CommandError> {
   if (yield* keep(file, text)) yield* complain(`A copy of your changes has been stored to ${goQuote(file)}\n`)
   return new CommandError([trouble])

@@ -9,7 +9,7 @@ import { listedText } from "../command-kit/errors.ts"
 import type { Subject } from "./each.ts"
 import { byText } from "../api/go-json.ts"
 
-/** Where a variable takes its value from, in words. */
+/** Describes the source of an environment variable's value. */
 export function referenceText(source: JsonObject): string {
   const at = (...path: readonly string[]): string => textAt(source, ...path)
   if (source["configMapKeyRef"])
@@ -21,7 +21,7 @@ export function referenceText(source: JsonObject): string {
   return `resource field ${container === "" ? "" : `${container}/`}${at("resourceFieldRef", "resource")}`
 }
 
-/** Looks up what variables refer to; remembers what it could not find, by reason. */
+/** Resolves `valueFrom` references and records the failures, grouped by reason. */
 export class Resolver {
   readonly #call: Call
   readonly #subject: Subject
@@ -33,7 +33,7 @@ export class Resolver {
     this.#subject = subject
   }
 
-  /** The value, or undefined where it can't be had. */
+  /** The resolved value, or undefined if it cannot be resolved. */
   *value(name: string, source: JsonObject, container: JsonObject): Run<string | undefined> {
     const found = yield* this.#lookUp(source, container)
     if (typeof found === "string") return found
@@ -42,7 +42,7 @@ export class Resolver {
     return undefined
   }
 
-  /** Says what of one container could not be found. */
+  /** Prints and clears the failures recorded for one container. */
   *complain(): Run<void> {
     const lines = [...this.#wrong].map(
       ([why, names]) => `error retrieving reference for ${names.toSorted(byText).join(", ")}: ${why}\n`,

@@ -14,11 +14,11 @@ import { pause } from "./waiting.ts"
 
 const kind = compiledIn("v1", "Pod")
 
-/** After a refused eviction it is tried again; a Pod that is to go is looked at until it is gone. */
+/** The intervals for retrying a refused eviction, and for polling a Pod until it is gone. */
 const againEvery = seconds(5)
 const lookEvery = seconds(1)
 
-/** A Pod that has to go, and what comes next for it. */
+/** A Pod that is being removed, with its next step and when that is due. */
 interface Leaving {
   readonly pod: Pod
   readonly next: "evict" | "look"
@@ -26,8 +26,8 @@ interface Leaving {
 }
 
 /**
- * Evicts Pods, or with `--disable-eviction` deletes them, all at the same time, and waits until each is gone. Gives what went wrong. Upstream:
- * kubectl's drain helper, which has a goroutine for each.
+ * Evicts Pods concurrently, or deletes them with `--disable-eviction`, and waits until each is gone. Returns the error
+ * messages. Upstream: kubectl's drain helper, which has a goroutine per Pod.
  */
 export function* removePods(call: Call, pods: readonly Pod[], timeout: Micros): Run<readonly string[]> {
   const start = yield* instantNow()
@@ -60,7 +60,7 @@ export function* removePods(call: Call, pods: readonly Pod[], timeout: Micros): 
   return troubles
 }
 
-/** What comes next for a Pod, and after which time. */
+/** A Pod's next step and the delay before it. */
 type Step = Omit<Leaving, "at"> & { readonly after: number }
 
 function* evict(call: Call, pod: Pod, late: boolean, timeout: Micros): Run<Step | string | undefined> {
@@ -109,7 +109,7 @@ function deleteOptions(call: Call): JsonObject {
   }
 }
 
-/** Gives what is wrong with the first that can't be deleted. */
+/** Deletes the Pods in order. Stops at the first error and returns its message. */
 function* deleteAll(call: Call, pods: readonly Pod[]): Run<string | undefined> {
   for (const {
     metadata: { name, namespace = "" },
@@ -151,7 +151,7 @@ function* look(call: Call, pod: Pod, late: boolean): Run<Step | string | undefin
   return { pod, next: "look", after: lookEvery }
 }
 
-/** Whether a Pod was to be gone more than so many seconds ago, and nobody need wait for it. */
+/** Whether a Pod's deletionTimestamp is more than `seconds` in the past, so that drain skips waiting for it. */
 export function isLongGone({ metadata }: Pod, seconds: number, now: number): boolean {
   const deleted = parseInstant(metadata.deletionTimestamp ?? "")
   return seconds > 0 && deleted !== undefined && (now - deleted) / 1_000_000 >= seconds + 1

@@ -4,7 +4,7 @@ import { goQuote } from "../api/go-text.ts"
 import type { Labels, SelectorObject } from "../api/selectors.ts"
 import { refuse } from "../command-kit/errors.ts"
 
-/** What an object says of the Pods behind it: parts of a Pod, a Service or what has a Pod template. */
+/** The fields that `expose` reads from a Pod, a Service or a workload with a Pod template. */
 interface Exposable extends ApiObject {
   readonly spec?: {
     readonly selector?: unknown
@@ -20,11 +20,11 @@ interface Container {
 
 const exposed = ["ReplicationController.", "Service.", "Pod.", "Deployment.apps", "ReplicaSet.apps"]
 
-/** Whether a Service can be made of such objects. Upstream: polymorphichelpers' canBeExposed. */
+/** Whether objects of this kind can be exposed as a Service. Upstream: polymorphichelpers' canBeExposed. */
 export const canBeExposed = ({ kind, group }: Pick<ResourceType, "kind" | "group">): boolean =>
   exposed.includes(`${kind}.${group}`)
 
-/** The labels of the Pods that an object stands for. Upstream: polymorphichelpers' mapBasedSelectorForObject. */
+/** The labels that select an object's Pods. Upstream: polymorphichelpers' mapBasedSelectorForObject. */
 export function podLabelsOf(object: ApiObject): Labels {
   const { kind, metadata, spec } = object as Exposable
   if (kind === "Pod") {
@@ -45,7 +45,7 @@ export function podLabelsOf(object: ApiObject): Labels {
   return matchLabels
 }
 
-/** The ports on which an object is reached, each with its protocols, in the order in which it names them. */
+/** An object's ports, each with its protocols, in declaration order. */
 export function portsOf(object: ApiObject): ReadonlyMap<number, readonly string[]> {
   const { kind, spec } = object as Exposable
   const containers = (kind === "Pod" ? spec?.containers : spec?.template?.spec?.containers) ?? []

@@ -11,7 +11,7 @@ import { byText } from "../api/go-json.ts"
 import type { FieldOrder } from "./printers.ts"
 import { fieldValidation, validateFlag } from "./validation.ts"
 
-/** What all commands understand that make an object of their flags. */
+/** The flags shared by all commands that generate an object from flags. */
 export const generatorFlags: readonly Flag[] = [
   outputFlag,
   dryRunFlag,
@@ -20,31 +20,31 @@ export const generatorFlags: readonly Flag[] = [
   { name: "field-manager", type: "text" },
 ]
 
-/** The one NAME of a `kubectl create` command; words behind `--` are none. */
+/** The single NAME argument of a `kubectl create` command. Arguments after `--` do not count. */
 export function oneName({ command, args, dash = args.length }: Call): string {
   const [name = ""] = args
   if (dash !== 1) throw misuse(command, `exactly one NAME is required, got ${dash}`)
   return name
 }
 
-/** Refuses a call without flags that it must have. Upstream: cobra's required flags. */
+/** Throws if any of these flags is missing. Upstream: cobra's required flags. */
 export function requireFlags({ flags }: Call, ...names: readonly string[]): void {
   const missing = names.filter((name) => !flags.given(name))
   if (missing.length > 0) throw refuse(`required flag(s) ${missing.map((name) => `"${name}"`).join(", ")} not set`)
 }
 
-/** The metadata of an object that is made: the namespace stands in it only where it was said. */
+/** The metadata of a generated object. It includes the namespace only if `--namespace` was given. */
 export const metadataFor = (
   { namespace, enforceNamespace }: Call,
   name: string,
   more: JsonObject = {},
 ): JsonObject => ({ name, ...(enforceNamespace ? { namespace } : {}), ...more })
 
-/** A map as Go's encoder writes it. */
+/** Sorts a map by key, as Go's encoder does. */
 export const inKeyOrder = (map: Readonly<Record<string, Json>>): JsonObject =>
   Object.fromEntries(Object.entries(map).toSorted(([a], [b]) => byText(a, b)))
 
-/** Those fields that say something. */
+/** Drops the fields that are undefined, empty strings or empty lists. */
 export const filled = (fields: Readonly<Record<string, Json | undefined>>): JsonObject =>
   Object.fromEntries(
     Object.entries(fields).flatMap(([key, value]) =>
@@ -52,21 +52,21 @@ export const filled = (fields: Readonly<Record<string, Json | undefined>>): Json
     ),
   )
 
-/** How an object is made. */
+/** Options for creating a generated object. */
 export interface Making {
-  /** Stands before what went wrong ("failed to create deployment: "); without it the server's answer is said as it is. */
+  /** The prefix for errors ("failed to create deployment: "). Without it, the server's error is printed unchanged. */
   readonly failing?: string
   readonly done?: string
   readonly manager?: string
 }
 
-/** An object that was made, and how it is shown. */
+/** A created object, and the field order in which to print it. */
 interface Made {
   readonly object: JsonObject
   readonly order: FieldOrder
 }
 
-/** Makes an object of a command's flags, with fields in the order of its type. Says nothing of it yet. */
+/** Creates a generated object, whose fields must be in the order of its Go type. Prints nothing. */
 export function* sendMade(
   call: Call,
   object: JsonObject,
@@ -87,7 +87,7 @@ export function* sendMade(
   return { object: answer.body as JsonObject, order: "by name" }
 }
 
-/** Says that an object was made, or shows it. */
+/** Reports that an object was created, or prints it in the `-o` format. */
 export function* tellMade(call: Call, { object, order }: Made, done = "created"): Run<void> {
   yield* report(
     call,
@@ -99,7 +99,7 @@ export function* tellMade(call: Call, { object, order }: Made, done = "created")
   )
 }
 
-/** Creates an object that a command has made of its flags, and says so. */
+/** Creates a generated object and reports it. */
 export function* createMade(call: Call, object: JsonObject, making: Making = {}): Run<void> {
   yield* tellMade(call, yield* sendMade(call, object, making), making.done)
 }

@@ -4,19 +4,25 @@ import { refuse } from "../command-kit/errors.ts"
 import { namedIn, sections, type ConfigFile, type Kubeconfig, type Named, type Section } from "./kubeconfig.ts"
 import { toYaml } from "../api/yaml-writer.ts"
 
-/** What becomes of an entry: its new value, or null where it goes. */
+/** A change to a kubeconfig entry: its new value, or null to delete it. */
 export interface Change {
   readonly section: Section
   readonly name: string
   readonly value: JsonObject | null
 }
 
-/** The file that is meant where one is: the one that is there first, else the last that might be. Upstream: GetDefaultFilename. */
+/**
+ * The default file for changes: the first one with any content, or else the last in the list. Upstream:
+ * GetDefaultFilename.
+ */
 export function fileToChange({ files }: Kubeconfig): ConfigFile {
   return files.find(({ config }) => Object.keys(config).length > 0) ?? (files.at(-1) as ConfigFile)
 }
 
-/** Writes changes to the files that their entries come from, what is new to {@link fileToChange}. Upstream: clientcmd.ModifyConfig. */
+/**
+ * Writes each change to the file that defines its entry, and new entries to {@link fileToChange}. Upstream:
+ * clientcmd.ModifyConfig.
+ */
 export function* changeEntries(kubeconfig: Kubeconfig, changes: readonly Change[]): Run<void> {
   for (const file of kubeconfig.files) {
     const own = changes.filter((change) => homeOf(kubeconfig, change) === file)
@@ -24,7 +30,7 @@ export function* changeEntries(kubeconfig: Kubeconfig, changes: readonly Change[
   }
 }
 
-/** Writes which context is the current one; none where that is "". */
+/** Sets the current context, or unsets it if `name` is "". */
 export function* changeCurrent(kubeconfig: Kubeconfig, name: string): Run<void> {
   if (name === kubeconfig.currentContext) return
   const said = kubeconfig.files.filter(({ config }) => (config["current-context"] ?? "") !== "")
@@ -50,7 +56,7 @@ function* write(path: string, config: JsonObject): Run<void> {
   if (problem) throw refuse(`open ${path}: ${problem.problem}`)
 }
 
-/** As kubectl writes it: entries by name, and what it always says. */
+/** Normalizes a kubeconfig as kubectl writes it: entries sorted by name, and all standard fields present. */
 function inForm(config: JsonObject): JsonObject {
   const listed = (section: Section): JsonObject => ({ [section]: entries(section, namedIn(config, section), required) })
   const { preferences: _none, ...rest } = config
@@ -67,10 +73,10 @@ function inForm(config: JsonObject): JsonObject {
 
 type Form = Readonly<Record<Section, readonly string[]>>
 
-/** Fields that are written even where they are empty. */
+/** Fields that are written even if they are empty. */
 const required: Form = { clusters: ["server"], contexts: ["cluster", "user"], users: [] }
 
-/** Fields in the order of their type. */
+/** The field order of the Go types. */
 const inOrder: Form = {
   clusters: [
     "server",
@@ -112,7 +118,7 @@ function entries(section: Section, all: readonly Named<JsonObject>[], form: Form
     .map(({ name, value }) => ({ name, [sections[section]]: filled(value) }))
 }
 
-/** A kubeconfig as one object, its fields in the order of their type. */
+/** A kubeconfig as one object, with its fields in the order of the Go types. */
 export function asObject({ clusters, users, contexts, currentContext }: Omit<Kubeconfig, "files">): JsonObject {
   return {
     kind: "Config",

@@ -1,7 +1,7 @@
 import { base64 } from "../base/base64.ts"
 import type { JsonObject } from "../base/json.ts"
 
-/** The kubeconfig of somebody who has one cluster and a token for it. */
+/** A kubeconfig with one cluster and a user who authenticates with a token. */
 export function kubeconfigOf(server: string, token: string, authority?: string): JsonObject {
   const [cluster, user] = ["orrery", "kubernetes-admin"]
   const name = `${user}@${cluster}`

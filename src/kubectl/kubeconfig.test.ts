@@ -23,7 +23,7 @@ const config: JsonObject = {
   ],
 }
 
-/** What the first request of a command says of where it goes, or what the command complains of. */
+/** The path, endpoint and credentials of a command's first Pod request, or its error output. */
 function sent(words: string, files: Readonly<Record<string, string>> = {}, kubeconfig: JsonObject = config): unknown {
   const requests: Request[] = []
   const store = stillStore([])
@@ -49,10 +49,10 @@ function sent(words: string, files: Readonly<Record<string, string>> = {}, kubec
     : stderr
 }
 
-describe("where kubectl connects to", () => {
+describe("kubectl's connection settings", () => {
   const path = "/api/v1/namespaces/default/pods/web"
 
-  test("is what the current context says, or the one that is named", () => {
+  test("come from the current context, or from --context", () => {
     expect(sent("")).toEqual({ path, server: "https://one:6443", authority: "PEM", as: "Bearer t" })
     expect(sent("--context there")).toEqual({
       path: "/api/v1/namespaces/shop/pods/web",
@@ -62,7 +62,7 @@ describe("where kubectl connects to", () => {
     })
   })
 
-  test("flags go before it", () => {
+  test("can be overridden by flags", () => {
     expect(sent("--context=there -n default --user token --token x")).toEqual({
       path,
       server: "https://two",
@@ -78,7 +78,7 @@ describe("where kubectl connects to", () => {
     expect(sent("--cluster two")).toMatchObject({ server: "https://two", as: "Bearer t" })
   })
 
-  test("is a file that is named, and files that it names", () => {
+  test("come from the --kubeconfig file and the files that it refers to", () => {
     const named = {
       ...config,
       clusters: [{ name: "one", cluster: { server: "https://four", "certificate-authority": "ca.crt" } }],
@@ -89,7 +89,7 @@ describe("where kubectl connects to", () => {
     ).toEqual({ path, server: "https://four", authority: "CA", as: "Bearer from a file" })
   })
 
-  test("resolves relative paths against the kubeconfig, and those of flags against the current directory", () => {
+  test("resolve relative paths against the kubeconfig, and those of flags against the current directory", () => {
     const relative = {
       ...config,
       clusters: [{ name: "one", cluster: { server: "four:6443", "certificate-authority": "ca" } }],
@@ -113,12 +113,12 @@ describe("where kubectl connects to", () => {
     expect(sent("--kubeconfig a/config --certificate-authority ca", files)).toMatchObject({ authority: "other" })
   })
 
-  test.each(["proxy-url", "tls-server-name"])("refuses %s by name", (field) => {
+  test.each(["proxy-url", "tls-server-name"])("reject %s by name", (field) => {
     const clusters = [{ name: "one", cluster: { server: "https://one", [field]: "other" } }]
     expect(sent("", {}, { ...config, clusters })).toContain(`"${field}" is not supported`)
   })
 
-  test("is this machine where nothing says otherwise", () => {
+  test("default to localhost", () => {
     expect(sent("", {}, {})).toEqual({ path, server: "http://localhost:8080" })
   })
 
@@ -128,7 +128,7 @@ describe("where kubectl connects to", () => {
     ["--user nobody", 'error: auth info "nobody" does not exist\n'],
     ["--kubeconfig nofile", "error: stat nofile: no such file or directory\n"],
     ["--context plugged", 'error: authentication with "exec" is not simulated: use a token or a client certificate\n'],
-  ])("%s is refused", (words, said) => {
+  ])("reject %s", (words, said) => {
     expect(sent(words)).toBe(said)
   })
 })

@@ -12,19 +12,22 @@ import { CommandError, refuse } from "../command-kit/errors.ts"
 import { impersonationFlags, impersonationHeaders } from "./impersonation.ts"
 import { defaultPaths, resolvePath } from "./kubeconfig-paths.ts"
 
-/** A kubeconfig, as its file says it; of several files together, whoever says something first is right. https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/ */
+/**
+ * A parsed kubeconfig. When several files are merged, the first to define an entry wins.
+ * https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/
+ */
 export interface Kubeconfig {
   readonly clusters: readonly Named<JsonObject>[]
   readonly users: readonly Named<JsonObject>[]
   readonly contexts: readonly Named<JsonObject>[]
   readonly currentContext: string
-  /** Where it was read; what is new is written to the first of them. */
+  /** The files that were read. New entries are written to the first one with any content. */
   readonly files: readonly ConfigFile[]
 }
 
 export interface ConfigFile {
   readonly path: string
-  /** As it is written there; empty where there is no file. */
+  /** The file's parsed content; empty if the file does not exist. */
   readonly config: JsonObject
 }
 
@@ -33,18 +36,18 @@ export interface Named<T> {
   readonly value: T
 }
 
-/** Where a command's requests go, and as whom. */
+/** The server and credentials for a command's requests. */
 export interface Connection {
   readonly endpoint: Endpoint
-  /** With every request: who it is from. */
+  /** The identity headers sent with every request. */
   readonly headers: Readonly<Record<string, string>>
-  /** The namespace of the context; "default" where it names none. */
+  /** The namespace of the context; "default" if it has none. */
   readonly namespace: string
-  /** How long a request may take, where that is said. */
+  /** The request timeout, if one is set. */
   readonly withinMicros?: Micros
 }
 
-/** What every command understands of where it connects to. */
+/** The connection flags that every command accepts. */
 export const connectionFlags: readonly Flag[] = [
   { name: "kubeconfig", type: "text" },
   { name: "context", type: "text" },
@@ -60,7 +63,10 @@ export const connectionFlags: readonly Flag[] = [
   { name: "request-timeout", type: "text" },
 ]
 
-/** Reads the files that `--kubeconfig`, KUBECONFIG or the home folder name. Where it is to be changed, the one that a flag names may be missing. */
+/**
+ * Reads the files named by `--kubeconfig` or KUBECONFIG, or the one in the home directory. With `toChange`, the
+ * `--kubeconfig` file may be missing.
+ */
 export function* readKubeconfig(flags: Flags, toChange = false): Run<Kubeconfig> {
   const explicit = flags.text("kubeconfig")
   const paths = explicit === "" ? yield* defaultPaths() : [explicit]
@@ -114,11 +120,11 @@ function parse(path: string, text: string): JsonObject {
   return value
 }
 
-/** What a file lists, and what each of it holds beside its name. */
+/** The sections of a kubeconfig, each with the key that holds an entry's value. */
 export const sections = { clusters: "cluster", contexts: "context", users: "user" } as const
 export type Section = keyof typeof sections
 
-/** What one file says of a section. */
+/** The entries of a section in one file. */
 export function namedIn(config: JsonObject, list: Section): Named<JsonObject>[] {
   const items = config[list]
   return (Array.isArray(items) ? (items as readonly Json[]) : []).flatMap((item) => {
@@ -132,17 +138,20 @@ const firsts = (all: readonly Named<JsonObject>[]): Named<JsonObject>[] =>
   all.filter(({ name }, i) => all.findIndex((other) => other.name === name) === i)
 const find = (all: readonly Named<JsonObject>[], name: string): JsonObject | undefined =>
   all.find((each) => each.name === name)?.value
-/** A field that is a text; empty where there is none. */
+/** A string field, or "" if it is missing. */
 export const textIn = (value: JsonObject | undefined, name: string): string =>
   typeof value?.[name] === "string" ? value[name] : ""
 
-/** Where nothing says where to connect to. Upstream: clientcmd's default cluster. */
+/** The server to use if none is configured. Upstream: clientcmd's default cluster. */
 const nowhere = "http://localhost:8080"
 
-/** That of a command which needs none. */
+/** The placeholder connection for commands that need no server. */
 export const unconnected: Connection = { endpoint: { server: nowhere }, headers: {}, namespace: "default" }
 
-/** What flags and kubeconfig together say; what flags say goes before. Upstream: clientcmd's DirectClientConfig. */
+/**
+ * Resolves the connection from the flags and the kubeconfig. Flags take precedence. Upstream: clientcmd's
+ * DirectClientConfig.
+ */
 export function* connect(flags: Flags): Run<Connection> {
   const within = flags.given("request-timeout") ? timeoutOf(flags.text("request-timeout")) : micros(0)
   const config = withResolvedPaths(yield* readKubeconfig(flags))
@@ -174,7 +183,7 @@ export function* connect(flags: Flags): Run<Connection> {
   }
 }
 
-/** A number alone is one of seconds, and 0 no limit. Upstream: ParseTimeout. */
+/** A plain number means seconds, and 0 means no timeout. Upstream: ParseTimeout. */
 function timeoutOf(said: string): Micros {
   const length = /^\d+$/.test(said) ? seconds(Number(said)) : parseDuration(said)
   if (length === undefined)
@@ -240,7 +249,7 @@ function* endpointOf(
   }
 }
 
-/** A certificate or key, from what stands in the kubeconfig or from the file that it names. */
+/** Loads a certificate or key from inline kubeconfig data or from a file. */
 function* pem(path: string, data: string, what: string): Run<string | undefined> {
   if (data !== "") return decodeBase64(data)
   if (path === "") return undefined

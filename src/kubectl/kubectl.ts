@@ -20,7 +20,7 @@ import { adviseOnDryRun } from "./output.ts"
 import { connect, unconnected } from "./kubeconfig.ts"
 import { commandHelp, groupHelp, optionsHelp } from "./help/usage.ts"
 
-/** A call of kubectl: the words after its name, and what stands on its standard input. */
+/** The input of a kubectl invocation: its arguments and standard input. */
 export interface KubectlArgs {
   readonly argv: readonly string[]
   readonly stdin?: string
@@ -28,7 +28,7 @@ export interface KubectlArgs {
   readonly release?: Release
 }
 
-/** Runs one command; gives its exit code. All that it needs, it asks for. */
+/** Runs one command and returns its exit code. All I/O is yielded as effects. */
 export function* kubectl(args: KubectlArgs): Run<number> {
   try {
     const help = helpFor(args.argv)
@@ -56,7 +56,7 @@ function* callOf(
   yield* adviseOnDryRun(flags)
   if (flags.whole("v", 0) > 5) throw refuse("-v above 5, which shows requests, is not simulated")
   const said = flags.text("namespace")
-  // A command may have another meaning for such a word, as `create rolebinding --user` has.
+  // A command's own flags shadow connection flags of the same name, such as `create rolebinding --user`.
   const connection = command.local
     ? unconnected
     : yield* connect(flags.without(...command.flags.map(({ name }) => name)))
@@ -97,10 +97,13 @@ function readFlags(command: Command, rest: readonly string[]): ReturnType<typeof
   }
 }
 
-/** The command that the first words name, and the words without it. Flags may stand before and between. */
+/**
+ * Finds the command that the first words name, and returns the remaining arguments. Flags may come before or between
+ * those words.
+ */
 function commandOf(argv: readonly string[]): { readonly command: Command; readonly rest: readonly string[] } {
   const [first = ""] = argv
-  // It could have a value, and what follows that be a plugin.
+  // An unknown leading flag might take a value, and the word after that might name a plugin.
   if (
     /^--[^=]+$/.test(first) &&
     ![...commonFlags.map(({ name }) => name), ...flagsNotSimulated].includes(first.slice(2))
@@ -123,7 +126,7 @@ function commandOf(argv: readonly string[]): { readonly command: Command; readon
   throw refuse(unknownCommand(words[0] ?? ""))
 }
 
-/** What is asked of kubectl itself: how it or a command is used. */
+/** The help text, if the arguments request help. */
 function helpFor(argv: readonly string[]): string | undefined {
   const dash = argv.indexOf("--")
   const said = dash < 0 ? argv : argv.slice(0, dash)
@@ -143,16 +146,16 @@ function helpFor(argv: readonly string[]): string | undefined {
   return groupHelp("", commands)
 }
 
-/** What may follow these words. */
+/** The subcommands of a group. */
 const membersOf = (lead: string): string[] =>
   commands.flatMap(({ name }) => (name.startsWith(`${lead} `) ? [name.slice(lead.length + 1)] : []))
 
-/** Flags that take the next word, in any place. */
+/** The global flags that take the next argument as their value. They may appear anywhere. */
 const beforeCommand = commonFlags.flatMap(({ name, short, type }) =>
   type === "bool" ? [] : [`--${name}`, ...(short ? [`-${short}`] : [])],
 )
 
-/** Where words stand that are neither flags nor the values of those that any command may have before its name. */
+/** The positions of the first three arguments that are neither flags nor the values of global flags. */
 function wordPlaces(argv: readonly string[]): number[] {
   const places: number[] = []
   for (let i = 0; i < argv.length && places.length < 3; i++) {
@@ -170,7 +173,7 @@ function unknownCommand(word: string): string {
   return `unknown command ${goQuote(word)} for "kubectl"${hint}`
 }
 
-/** Levenshtein's: how many letters must be changed, added or taken away. */
+/** The Levenshtein distance between two strings. */
 function distance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, i) => i)
   for (let i = 1; i <= a.length; i++) {

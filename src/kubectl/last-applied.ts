@@ -2,7 +2,7 @@ import type { JsonObject } from "../base/json.ts"
 import { isObject } from "../base/json.ts"
 import { goJson, goJsonOfType } from "../api/go-json.ts"
 
-/** Where `kubectl apply` keeps what it was given the last time. */
+/** The annotation in which `kubectl apply` stores the last applied manifest. */
 export const lastAppliedAnnotation = "kubectl.kubernetes.io/last-applied-configuration"
 
 const metadataOf = (object: JsonObject): JsonObject => (isObject(object["metadata"]) ? object["metadata"] : {})
@@ -12,25 +12,25 @@ function annotationsOf(object: JsonObject): JsonObject {
   return isObject(annotations) ? annotations : {}
 }
 
-/** What was applied the last time, as text; undefined where nothing was. */
+/** The last applied configuration as text; undefined if there is none. */
 export function lastApplied(object: JsonObject): string | undefined {
   const text = annotationsOf(object)[lastAppliedAnnotation]
   return typeof text === "string" ? text : undefined
 }
 
-/** The object with a note of itself. Upstream: kubectl's util.GetModifiedConfiguration. */
+/** Adds a last-applied annotation that holds the object itself. Upstream: kubectl's util.GetModifiedConfiguration. */
 export function withLastApplied(object: JsonObject): JsonObject {
   const bare = withoutLastApplied(object)
   return withAnnotations(object, { ...annotationsOf(bare), [lastAppliedAnnotation]: `${goJson(bare)}\n` })
 }
 
-/** The object without such a note, as what is meant to be. */
+/** Removes the last-applied annotation, leaving only the desired state. */
 export function withoutLastApplied(object: JsonObject): JsonObject {
   const { [lastAppliedAnnotation]: _before, ...annotations } = annotationsOf(object)
   return withAnnotations(object, annotations)
 }
 
-/** The same of an object that kubectl has made itself. */
+/** Like {@link withLastApplied}, for an object that kubectl generated. */
 export function withLastAppliedOfType(object: JsonObject): JsonObject {
   const noted = { ...annotationsOf(object), [lastAppliedAnnotation]: `${goJsonOfType(object)}\n` }
   const { ownerReferences, ...metadata } = metadataOf(object)

@@ -12,7 +12,7 @@ import { compiledTypes } from "./discovery.ts"
 import { CommandError, listedText, refuse, type Trouble } from "../command-kit/errors.ts"
 import { buildKustomization } from "./kustomize/build.ts"
 
-/** An object that a text holds, ready for its request. */
+/** An object read from a manifest, with its type and namespace resolved. */
 export interface Manifest {
   readonly kind: ResourceType
   readonly namespace: string
@@ -20,19 +20,19 @@ export interface Manifest {
   readonly object: JsonObject
   /** "STDIN" or a file's name. */
   readonly source: string
-  /** Which document of standard input it comes from; undefined for files. */
+  /** The index of its document in standard input; undefined for files. */
   readonly document: number | undefined
 }
 
 export interface Manifests {
   readonly manifests: readonly Manifest[]
-  /** What could not be read or has no kind here; the rest can be worked on all the same. */
+  /** Errors for documents that could not be read or have an unknown kind. The other manifests are still usable. */
   readonly troubles: readonly Trouble[]
 }
 
 /**
- * The objects of what `-f` names, lists taken apart, with their namespaces; with `local` as they stand there, of types that kubectl knows
- * without a server. Upstream: cli-runtime's resource builder.
+ * Reads the objects that `-f` names, expands lists and fills in namespaces. With `local`, objects are left as written
+ * and only compiled-in types are known. Upstream: cli-runtime's resource builder.
  */
 export function* readManifests(call: Call, local = false): Run<Manifests> {
   const manifests: Manifest[] = []
@@ -71,7 +71,7 @@ export function* readManifests(call: Call, local = false): Run<Manifests> {
 
 const stdin = "STDIN"
 
-/** Tells what came of a document of standard input. */
+/** Reports the result for a document of standard input. */
 export function* tell(document: number | undefined, trouble: Trouble | null): Run<void> {
   if (document === undefined) return
   const status =
@@ -100,7 +100,10 @@ function* sourcesOf(call: Call): Run<readonly Source[]> {
   return sources
 }
 
-/** A file or an address, or the files in a folder that are of the right sort; with `-R` in the folders below it, too. Upstream: resource.ExpandPathsToFileVisitors. */
+/**
+ * Reads a file, a URL, or the manifest files in a directory. `-R` includes subdirectories. Upstream:
+ * resource.ExpandPathsToFileVisitors.
+ */
 function* below(call: Call, path: string): Run<readonly Source[]> {
   const text = yield* readFile(path)
   if (typeof text === "string") return [{ source: path, text }]
@@ -121,7 +124,7 @@ function* below(call: Call, path: string): Run<readonly Source[]> {
 /** macOS stores metadata in a binary `._NAME` beside each file of an archive or USB drive. */
 const isManifestName = (name: string): boolean => /\.(json|yaml|yml)$/.test(name) && !name.startsWith("._")
 
-/** What has no kind can't be checked, whatever the server would say. */
+/** Client-side validation: an object without `apiVersion` and `kind` cannot be validated by any server. */
 function whyInvalid(value: Json): string | undefined {
   if (!isObject(value)) return "invalid object to validate"
   const missing = ["apiVersion", "kind"]
@@ -131,7 +134,7 @@ function whyInvalid(value: Json): string | undefined {
   return missing.length === 1 ? missing[0] : `[${missing.join(", ")}]`
 }
 
-/** The objects of a list (`kind: List`, `ConfigMapList`…), or the one that is none. */
+/** The items of a list (`kind: List`, `ConfigMapList`…), or the value itself if it is not a list. */
 const itemsOf = (value: Json): readonly Json[] =>
   isObject(value) &&
   Array.isArray(value["items"]) &&

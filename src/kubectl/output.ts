@@ -8,7 +8,10 @@ import { printerOf, printed, type FieldOrder } from "./printers.ts"
 
 export type DryRun = "none" | "client" | "server"
 
-/** How it was said before there was a dry run on the server; many a page still has it so. Upstream: GetDryRunStrategy, and the line in which it complains. */
+/**
+ * The `--dry-run` values from before server-side dry run, which many tutorials still use. Upstream: GetDryRunStrategy;
+ * `line` is the source line of its warning.
+ */
 const formerly: Readonly<Record<string, { readonly means: DryRun; readonly line: number; readonly what: string }>> = {
   unchanged: { means: "client", line: 719, what: "--dry-run is deprecated" },
   true: { means: "client", line: 733, what: "--dry-run=true is deprecated (boolean value)" },
@@ -20,7 +23,7 @@ const former = ({ flags }: Pick<Call, "flags">): (typeof formerly)[string] | und
   return Object.hasOwn(formerly, said) ? formerly[said] : undefined
 }
 
-/** What `--dry-run` says. */
+/** Parses `--dry-run`. */
 export function dryRunOf({ flags }: Call): DryRun {
   const said = flags.text("dry-run", "none")
   const old = former({ flags })
@@ -29,7 +32,7 @@ export function dryRunOf({ flags }: Call): DryRun {
   throw refuse(`Invalid dry-run value (${said}). Must be "none", "server", or "client".`)
 }
 
-/** Says that `--dry-run` is written otherwise today, as a line of a log. */
+/** Logs a warning if `--dry-run` has a deprecated value. */
 export function* adviseOnDryRun(flags: Call["flags"]): Run<void> {
   const old = former({ flags })
   if (old) yield* logWarning(`helpers.go:${old.line}`, `${old.what} and can be replaced with --dry-run=${old.means}.`)
@@ -47,7 +50,7 @@ const dryRunWords: Readonly<Record<DryRun, string>> = { none: "", client: " (dry
 export const shownName = ({ group, kind }: GroupKind, name: string): string =>
   `${kind.toLowerCase()}${group ? `.${group}` : ""}/${name}`
 
-/** Says what was done to an object (`deployment.apps/web created`), or shows it as `-o` asks. */
+/** Prints the action taken on an object (`deployment.apps/web created`), or the object in the `-o` format. */
 export function* report(
   call: Call,
   kind: GroupKind,
@@ -63,7 +66,7 @@ export function* report(
   else yield* printed((yield* printerOf(call, { order }))(object))
 }
 
-/** Objects as one text: a list where there are several. */
+/** Wraps objects in a `List`, to print them as one document. */
 export const listOf = (items: readonly Json[]): Json => ({
   apiVersion: "v1",
   items,

@@ -17,7 +17,7 @@ export const overrideFlags: readonly Flag[] = [
   { name: "override-type", type: "text" },
 ]
 
-/** A made object as `--overrides` changes it. Upstream: cmdutil's Overrider. */
+/** Applies `--overrides` to a generated object. Upstream: cmdutil's Overrider. */
 export function overridden({ flags }: Call, object: JsonObject): JsonObject {
   const text = flags.text("overrides")
   if (text === "") return object

@@ -1,6 +1,6 @@
 import { refuse } from "../command-kit/errors.ts"
 
-/** Words that set (`key=value`) or take away (`key-`) entries of a map. */
+/** Parsed arguments that set (`key=value`) or remove (`key-`) entries of a map. */
 export interface Pairs {
   readonly set: Readonly<Record<string, string>>
   readonly removed: readonly string[]
@@ -35,7 +35,7 @@ function pairsOf(words: readonly string[], what: string): Pairs {
   return { set, removed }
 }
 
-/** Reads `KEY=VALUE… KEY-…` alone. Upstream: cmdutil.ParsePairs. */
+/** Parses `KEY=VALUE… KEY-…` without resources before them. Upstream: cmdutil.ParsePairs. */
 export function parsePairs(words: readonly string[], what: string, removes: boolean): Pairs {
   const wrong = words.find((word) => word.indexOf("=") <= 0 && !(removes && word.endsWith("-") && word.length > 1))
   if (wrong !== undefined) throw refuse(`invalid ${what} format: ${wrong}`)

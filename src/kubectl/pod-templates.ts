@@ -11,6 +11,6 @@ const paths: Readonly<Record<string, readonly string[]>> = {
   ),
 }
 
-/** Where a kind holds the spec of Pods; undefined where it holds none. */
+/** The path of the Pod spec in objects of a kind; undefined if they have none. */
 export const podSpecPath = ({ kind, group }: ResourceType): readonly string[] | undefined =>
   ["", "apps", "batch"].includes(group) ? paths[kind] : undefined

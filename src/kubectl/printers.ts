@@ -22,7 +22,7 @@ import { toKyaml } from "./print/kyaml.ts"
 import { withNullFields } from "../api/schema/null-fields.ts"
 import { toYaml } from "../api/yaml-writer.ts"
 
-/** An object as text, and what kept the rest of it from being printed. */
+/** A formatted object, and the error that cut the text short, if any. */
 export interface Printed {
   readonly text: string
   readonly problem?: string
@@ -30,14 +30,17 @@ export interface Printed {
 
 export type Printer = (object: Json) => Printed
 
-/** Whether fields stand in the order of their type (made by kubectl itself), or in that of their names (what a server answered). */
+/**
+ * The order of printed fields: that of the Go type for objects that kubectl generated, or alphabetical for server
+ * responses.
+ */
 export type FieldOrder = "of the type" | "by name"
 
 interface Choices {
   readonly order?: FieldOrder
-  /** The formats that this command has, where they are not those of every command. */
+  /** The formats that this command supports, if they differ from the common ones. */
   readonly formats?: readonly string[]
-  /** The format where none is asked for; a template alone is one of Go. */
+  /** The format to use without `-o`. By default, `--template` on its own is a Go template. */
   readonly otherwise?: string
 }
 
@@ -63,7 +66,10 @@ export const formatsOfGet: readonly string[] = [
   "yaml",
 ]
 
-/** Reads `-o` and `--template`, but for what needs to know kinds: tables and names. Upstream: cli-runtime's PrintFlags. */
+/**
+ * Builds the printer for `-o` and `--template`. Tables and names are not handled here, because they need the kind.
+ * Upstream: cli-runtime's PrintFlags.
+ */
 export function* printerOf(call: Call, choices: Choices = {}): Run<Printer> {
   const printer = yield* printerFor(call, choices)
   return (object) => printer(withNullFields(object))
@@ -126,7 +132,7 @@ const withArgument: readonly string[] = [
   "custom-columns-file",
 ]
 
-/** "jsonpath={.kind}" is a format and its argument. */
+/** Splits a value such as "jsonpath={.kind}" into the format and its argument. */
 function asked({ flags }: Call, otherwise: string): { readonly format: string; readonly argument: string } {
   const output = flags.text("output")
   if (output === "") return { format: otherwise, argument: "" }
@@ -173,7 +179,7 @@ function goTemplatePrinter(template: string, allowMissingKeys: boolean): Printer
   return (object) => {
     const { text, problem } = read.text(object)
     if (problem === undefined) return { text }
-    // What it was about is told where the text would be.
+    // The debugging details go to standard output, after the partial text.
     const about = `Error executing template: ${problem}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\traw data was:\n\t\t${goJson(object)}\n\tobject given to template engine was:\n\t\t${goText(object)}\n\n`
     return { text: text + about, problem: `error executing template ${goQuote(template)}: ${problem}` }
   }
@@ -189,7 +195,7 @@ function* columnsAsked(spec: string, isFile: boolean): Run<readonly CustomColumn
   )
 }
 
-/** Headers stand once, over what is printed first. */
+/** Headers are printed only once, before the first object. */
 function customPrinter(columns: readonly CustomColumn[], headers: boolean): Printer {
   let isFirst = headers
   return (object) => {
@@ -199,7 +205,9 @@ function customPrinter(columns: readonly CustomColumn[], headers: boolean): Prin
   }
 }
 
-/** Reads something of the command line, and refuses in these words what can't be read. */
+/**
+ * Runs a parser on command-line input. Converts an error of the given class to a CommandError with a formatted message.
+ */
 export function reading<T>(read: () => T, Wrong: new (message: string) => Error, words: (why: string) => string): T {
   try {
     return read()
@@ -209,7 +217,7 @@ export function reading<T>(read: () => T, Wrong: new (message: string) => Error,
   }
 }
 
-/** Prints what there is; a problem ends the command. */
+/** Prints the text, and then throws if there was a problem. */
 export function* printed({ text, problem }: Printed): Run<void> {
   yield* print(text)
   if (problem !== undefined) throw refuse(problem)

@@ -1,7 +1,7 @@
 import { parseQuantity } from "../base/quantity.ts"
 import { refuse } from "../command-kit/errors.ts"
 
-/** Reads `cpu=1,memory=64Mi`; amounts stay as they are written. */
+/** Parses `cpu=1,memory=64Mi`. Quantities are not canonicalized. */
 export function quantitiesOf(text: string, why: (wrong: string) => string): Readonly<Record<string, string>> {
   const found: Record<string, string> = {}
   for (const pair of text === "" ? [] : text.split(",")) {

@@ -11,17 +11,17 @@ import { shownName, type DryRun } from "./output.ts"
 import type { Target } from "./targets.ts"
 import { untilGone } from "./waiting.ts"
 
-/** How objects are removed. */
+/** Options for deleting objects. */
 export interface Removal {
   readonly dryRun: DryRun
-  /** Negative: the object's own. */
+  /** Negative to use the object's own grace period. */
   readonly gracePeriod: number
   readonly propagation: string
-  /** Says nothing of it. */
+  /** Suppresses the output. */
   readonly quiet?: boolean
 }
 
-/** What `--cascade` says. */
+/** The propagation policy for a `--cascade` value. */
 export function propagationOf(cascade: string): string {
   if (cascade === "background" || cascade === "true") return "Background"
   if (cascade === "foreground") return "Foreground"
@@ -29,10 +29,10 @@ export function propagationOf(cascade: string): string {
   throw refuse(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`)
 }
 
-/** An object that is to go, and where it was named. */
+/** An object to delete, and the manifest that named it. */
 export type Doomed = Target & { readonly source: string; readonly document: number | undefined }
 
-/** Removes one and says so. Gives its uid, as far as the server tells it. */
+/** Deletes one object and reports it. Returns its UID if the response includes it. */
 export function* remove(
   call: Call,
   target: Doomed,
@@ -79,7 +79,7 @@ function* say({ flags }: Call, { kind, namespace, name }: Target, { gracePeriod,
   )
 }
 
-/** Waits until all are gone. The time is for all of them together; none means for ever. */
+/** Waits until all objects are gone. They share one timeout; 0 means a week, in effect no limit. */
 export function* waitForRemoval(
   call: Call,
   timeout: Micros,

@@ -13,15 +13,17 @@ import type { Call } from "./command.ts"
 import { builtIn } from "./discovery.ts"
 import type { Subject } from "./each.ts"
 
-/** A template that a workload has had: a ReplicaSet of a Deployment, a ControllerRevision of the others. */
+/**
+ * One revision of a workload's Pod template: a ReplicaSet for a Deployment, and a ControllerRevision for other kinds.
+ */
 export interface Revision {
   readonly number: number
   readonly changeCause: string
   readonly template: PodTemplate
   readonly annotations: Readonly<Record<string, string>>
-  /** For a ControllerRevision the patch that brings it back. */
+  /** For a ControllerRevision, the patch that restores it. */
   readonly patch: JsonObject | undefined
-  /** What keeps it. */
+  /** The object that stores the revision. */
   readonly object: JsonObject
 }
 
@@ -90,7 +92,7 @@ function ofControllerRevision(schema: string, object: ApiObject, kept: Controlle
   }
 }
 
-/** Without the label that tells ReplicaSets of one Deployment apart. */
+/** Removes the label that distinguishes the ReplicaSets of a Deployment. */
 export function withoutHash(template: PodTemplate): PodTemplate {
   const { [hashLabel]: _hash, ...labels } = template.metadata?.labels ?? {}
   return { ...template, metadata: { ...template.metadata, labels } }
@@ -99,11 +101,11 @@ export function withoutHash(template: PodTemplate): PodTemplate {
 export const sameTemplate = (a: PodTemplate | undefined, b: PodTemplate | undefined): boolean =>
   equalJson(withoutHash(a ?? {}) as unknown as Json, withoutHash(b ?? {}) as unknown as Json)
 
-/** Whether the kind keeps revisions that can be seen and brought back. */
+/** Whether the kind has a revision history and supports rollback. */
 export const keepsRevisions = ({ kind, group }: { readonly kind: string; readonly group: string }): boolean =>
   group === "apps" && ["Deployment", "DaemonSet", "StatefulSet"].includes(kind)
 
-/** How it is told of any other kind. Upstream: an empty GroupKindElement in the end of GroupKindElement.Accept. */
+/** The error text for a kind without revisions. Upstream: the fallback at the end of GroupKindElement.Accept. */
 export function noVisitor({ kind, group }: { readonly kind: string; readonly group: string }): string {
   return `${goQuote(group ? `${kind}.${group}` : kind)}, no visitor method exists for {${group} ${kind}}`
 }
@@ -118,5 +120,4 @@ export const staysOnRollback = [
   "deprecated.deployment.rollback.to",
 ]
 
-/** A Deployment as what it is. */
 export const asDeployment = ({ object }: Subject): Deployment => object as unknown as Deployment

@@ -5,7 +5,7 @@ import type { JsonObject } from "../base/json.ts"
 import { refuse } from "../command-kit/errors.ts"
 import { inKeyOrder } from "./generate.ts"
 
-/** A selector's text as the object that a spec has. Upstream: metav1.ParseToLabelSelector. */
+/** Parses a selector string into a LabelSelector object. Upstream: metav1.ParseToLabelSelector. */
 export function selectorObject(text: string): JsonObject {
   const parsed = parseLabelSelector(text)
   if (!parsed.ok) throw refuse(`couldn't parse the selector string ${goQuote(text)}: ${parsed.error}`)

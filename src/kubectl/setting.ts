@@ -19,7 +19,7 @@ import { dryRunOf, report } from "./output.ts"
 import { podSpecPath } from "./pod-templates.ts"
 import { asTyped } from "./typed.ts"
 
-/** What every `kubectl set` command understands. */
+/** The flags shared by all `kubectl set` commands. */
 export const setFlags: readonly Flag[] = [
   ...filenameFlags,
   selectorFlag,
@@ -30,7 +30,7 @@ export const setFlags: readonly Flag[] = [
   fieldManagerFlag,
 ]
 
-/** What a `kubectl set` command works on. */
+/** The objects that a `kubectl set` command operates on. */
 export function* setSubjects(call: Call, resources: readonly string[]): Run<readonly Subject[]> {
   const { flags } = call
   if (flags.bool("all") && flags.text("selector") !== "")
@@ -38,19 +38,19 @@ export function* setSubjects(call: Call, resources: readonly string[]): Run<read
   return flags.bool("local") ? yield* localSubjects(call, resources) : yield* allSubjects(call, resources)
 }
 
-/** How a command changes objects. */
+/** Describes how a `kubectl set` command changes objects. */
 export interface Setting {
-  /** What was done, in words: "image updated". */
+  /** The action to report, such as "image updated". */
   readonly done: string
-  /** Stands before what a server has against it; without it its answer is said as it is. */
+  /** The prefix for server errors. Without it, they are printed unchanged. */
   readonly failing?: string
-  /** Whether to send what changes nothing. */
+  /** Whether to send the patch even if it is empty. */
   readonly always?: boolean
-  /** The object as it is to be; undefined leaves it alone. Throws a CommandError where it can't be. */
+  /** Returns the updated object, or undefined to skip it. Throws a CommandError if the change is not possible. */
   readonly change: (object: JsonObject, subject: Subject) => JsonObject | undefined
 }
 
-/** Changes one object after the other by a patch of what differs. What goes wrong with one does not keep it from the others. */
+/** Patches each object with its changes. A failure does not stop the others. */
 export function* setEach(call: Call, subjects: readonly Subject[], setting: Setting): Run<void> {
   const troubles: Trouble[] = []
   for (const subject of subjects) troubles.push(...(yield* setOne(call, subject, setting)))
@@ -78,7 +78,7 @@ function* setOne(
   return []
 }
 
-/** What came of a change, or what is wrong with it and with which object. */
+/** Runs a change and returns its result, or its failures prefixed with the object's name. */
 function attempted(
   { kind, name }: Subject,
   change: () => JsonObject | undefined,
@@ -102,7 +102,10 @@ function differenceOf({ kind }: Subject, before: JsonObject, after: JsonObject):
     : (diffStrategic({ ...before }, { ...after }, patchSchemaOf(definitionOf(schema))) as JsonObject)
 }
 
-/** An object with another spec of its Pods; refused where it holds none. Upstream: polymorphichelpers' updatePodSpecForObject. */
+/**
+ * Applies `change` to an object's Pod spec. Throws if it has none. Upstream: polymorphichelpers'
+ * updatePodSpecForObject.
+ */
 export function withPodSpec(
   { kind }: Subject,
   object: JsonObject,
@@ -118,7 +121,7 @@ export function withPodSpec(
   return inside(object, path)
 }
 
-/** A Pod's spec with some of its containers changed; says which there are. */
+/** Applies `change` to every container and init container of a Pod spec. */
 export function withContainers(spec: JsonObject, change: (container: JsonObject) => JsonObject): JsonObject {
   const changed = (field: string): JsonObject => {
     const containers = spec[field]
@@ -127,13 +130,13 @@ export function withContainers(spec: JsonObject, change: (container: JsonObject)
   return { ...spec, ...changed("initContainers"), ...changed("containers") }
 }
 
-/** The names of a Pod spec's containers, those that only begin it last. */
+/** The names of a Pod spec's containers, init containers last. */
 export const containerNames = (spec: JsonObject): readonly string[] =>
   ["containers", "initContainers"].flatMap((field) =>
     ((spec[field] ?? []) as readonly { readonly name: string }[]).map(({ name }) => name),
   )
 
-/** Whether a name fits a text that may have `*` in it. */
+/** Whether a name matches a pattern with `*` wildcards. */
 export const fits = (name: string, pattern: string): boolean =>
   new RegExp(
     `^${pattern

@@ -2,14 +2,14 @@ import { goQuote } from "../api/go-text.ts"
 import { isLabelValue, isQualifiedName } from "../api/names.ts"
 import { refuse } from "../command-kit/errors.ts"
 
-/** A mark on a node that keeps Pods away, as a spec has it. */
+/** A taint, as it appears in a Node's spec. */
 export interface Taint {
   readonly key: string
   readonly value?: string
   readonly effect: string
 }
 
-/** What a command line wants of a node's taints. Those to go may leave the effect open. */
+/** The taint changes on a command line. A removal may omit the effect. */
 export interface TaintChanges {
   readonly added: readonly Taint[]
   readonly removed: readonly Taint[]
@@ -17,7 +17,7 @@ export interface TaintChanges {
 
 const effects = ["NoSchedule", "PreferNoSchedule", "NoExecute"]
 
-/** Reads `key=value:effect`, `key:effect` and, to take away, `key:effect-` or `key-`. */
+/** Parses `key=value:effect` and `key:effect`, and the removals `key:effect-` and `key-`. */
 export function parseTaints(words: readonly string[]): TaintChanges {
   const added: Taint[] = []
   const removed: Taint[] = []
@@ -53,18 +53,21 @@ function parseTaint(text: string): Taint {
   return { key, ...(value === "" ? {} : { value }), effect: effect ?? "" }
 }
 
-/** The keys of taints that are there already with the same effect. */
+/** The keys of the added taints that already exist with the same effect. */
 export const existingTaints = (before: readonly Taint[], added: readonly Taint[]): string =>
   added.flatMap((taint) => before.filter((own) => same(own, taint)).map(() => taint.key)).join(",")
 
-/** What has become of a node's taints, and in a word how; `missing` were to go and are not there. */
+/**
+ * A node's taints after the changes, and the action to report. `missing` has an error for each removal that matched no
+ * taint.
+ */
 export interface Reorganized {
   readonly taints: readonly Taint[]
   readonly done: "tainted" | "untainted" | "modified"
   readonly missing: readonly string[]
 }
 
-/** New ones come first, those that stay after them. */
+/** Applies taint changes. New taints come first, followed by the remaining ones. */
 export function reorganizeTaints(
   before: readonly Taint[],
   { added, removed }: TaintChanges,

@@ -6,13 +6,13 @@ import type { Query } from "./client.ts"
 import type { Call } from "./command.ts"
 import { refuse } from "../command-kit/errors.ts"
 
-/** What a command line names: objects by name, or all of some kinds (that a selector takes). */
+/** The resources on a command line: objects by name, or whole kinds, which a selector may filter. */
 export type Named =
   | { readonly type: "objects"; readonly objects: readonly Target[] }
   | { readonly type: "kinds"; readonly kinds: readonly ResourceType[] }
   | { readonly type: "nothing" }
 
-/** An object by its address. */
+/** A reference to an object by kind, namespace and name. */
 export interface Target {
   readonly kind: ResourceType
   readonly namespace: string
@@ -60,7 +60,7 @@ function targetOf(call: Call, kind: ResourceType, name: string): Target {
   return { kind, namespace: kind.namespaced ? call.namespace : "", name }
 }
 
-/** The kind of that name, in any of the forms that a resource has. */
+/** Resolves any of a resource's names to its type. */
 export function* kindOf({ discovery }: Call, name: string): Run<ResourceType> {
   const kind = yield* discovery.find((types) => types.byName(name.toLowerCase()))
   if (!kind) throw refuse(noSuchType(name))
@@ -80,25 +80,25 @@ function* kindsOf(call: Call, types: string): Run<readonly ResourceType[]> {
   return [...kinds]
 }
 
-/** The kinds of which all are meant; nothing named is a mistake. */
+/** The kinds that the command line names. Throws if it names nothing. */
 export function kindsNamed(what: Exclude<Named, { readonly type: "objects" }>): readonly ResourceType[] {
   if (what.type === "nothing") throw refuse(nothingNamed)
   return what.kinds
 }
 
-/** Selectors of a command line, as a list's query has them. */
+/** The command line's selectors as list query parameters. */
 export const selectorQuery = ({ flags }: Call): Query => ({
   ...(flags.given("selector") ? { labelSelector: flags.text("selector") } : {}),
   ...(flags.given("field-selector") ? { fieldSelector: flags.text("field-selector") } : {}),
 })
 
-/** Whether what is named is to be chosen among, not taken by name. */
+/** Whether objects are chosen by a selector or `--all` rather than by name. */
 export const selects = ({ flags }: Call): boolean =>
   flags.bool("all") || flags.text("selector") !== "" || flags.text("field-selector") !== ""
 
 /**
- * What a changing command works on: the objects named, or those of the named kinds that its selectors (or `--all`) take. Only what was
- * listed brings its object.
+ * The targets of a mutating command: the named objects, or those of the named kinds that match its selectors or
+ * `--all`. Only targets that came from a list request include their object.
  */
 export function* chosen(
   call: Call,

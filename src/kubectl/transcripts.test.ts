@@ -8,7 +8,7 @@ const list = readFileSync(failingFile, "utf8").split("\n")
 const isReason = (line: string): boolean => line === "" || line.startsWith("#")
 const failing = new Set(list.filter((line) => !isReason(line)))
 
-/** Commands that are there; what others say is not compared yet. */
+/** Whether the step's command is implemented. Other steps are not compared yet. */
 const isKnown = ({ command }: Step): boolean => {
   const words = command.split(" ").slice(1)
   return commands.some(({ name, aliases = [] }) =>
@@ -17,10 +17,10 @@ const isKnown = ({ command }: Step): boolean => {
 }
 
 const transcripts = readTranscripts()
-/** `ORRERY_SHOW=describe/` shows what differs in the steps of that scene. */
+/** `ORRERY_SHOW=describe/` prints the differences for the steps of that scene. */
 const shown = process.env["ORRERY_SHOW"]
 
-/** The ids of the steps that say something else than the recorded kubectl. */
+/** Replays the transcripts. Returns the IDs of the steps whose output differs from the recording. */
 function played(): { readonly wrong: string[]; readonly compared: number } {
   if (!transcripts) return { wrong: [], compared: 0 }
   const recorded = new Recorded(transcripts)
@@ -47,7 +47,7 @@ describe("the recorded commands of kubectl 1.36", () => {
   if (!transcripts)
     test.skip("need transcripts/kubectl-1.36.json: set ORRERY_SHARED to the folder that holds transcripts/", () => {})
   else
-    test("are answered byte for byte, but for those on the list of failing ones, which gives reasons and only shrinks", () => {
+    test("produce identical output, except for those on the list of known failures, which gives reasons and only shrinks", () => {
       const { wrong, compared } = played()
       const mended = [...failing].filter((id) => !wrong.includes(id))
       console.log(`${compared - wrong.length} of ${compared} recorded commands agree`)

@@ -5,8 +5,8 @@ import { builtIn } from "./discovery.ts"
 import { refuse } from "../command-kit/errors.ts"
 
 /**
- * An object as it is once it was read into the type that kubectl was built with: unknown fields are gone, and what is always written is
- * there. An object of another type stays as it is.
+ * Round-trips an object through its compiled-in type: drops unknown fields and adds those that are always serialized.
+ * Objects of other types are returned unchanged.
  */
 export function asTyped(kind: ResourceType, object: JsonObject): JsonObject {
   const known = builtIn(kind)

@@ -5,7 +5,7 @@ import type { Flag } from "../command-kit/flags.ts"
 
 export const validateFlag: Flag = { name: "validate", type: "text", lone: "strict" }
 
-/** What the server is to do about unknown fields, as `--validate` says. */
+/** The `fieldValidation` parameter for `--validate`, which sets how the server treats unknown fields. */
 export function fieldValidation({ flags }: Call): string {
   const said = flags.text("validate", "strict")
   if (["strict", "true"].includes(said)) return "Strict"

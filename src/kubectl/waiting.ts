@@ -7,19 +7,22 @@ import type { Call } from "./command.ts"
 import { CommandError, type Trouble } from "../command-kit/errors.ts"
 import type { Target } from "./targets.ts"
 
-/** What a wait may do, event by event: `true` ends it. */
+/** Handles each watch event of a wait. Returning `true` ends the wait. */
 export type Until = (event: WatchEvent) => Run<boolean>
 
-/** How long a broken watch waits before it tries again, at first and at most: a server that is away is asked less and less. Upstream: client-go's reflector. */
+/**
+ * The initial and maximum delay of the exponential backoff for reopening a broken watch. Upstream: client-go's
+ * reflector.
+ */
 const again = seconds(1)
 const againMax = seconds(30)
 
-/** When a stream that is opened now has to end, as `--request-timeout` says. */
+/** The deadline of a stream that is opened now, according to `--request-timeout`. */
 export function* endOfStream({ client }: Call): Run<number> {
   return (yield* instantNow()) + (client.limit ?? week)
 }
 
-/** What a stream tells next; "over" also where its time is. */
+/** The next events of a stream; "over" if it has ended or the deadline has passed. */
 export function* nextBefore(end: number): Run<Told> {
   const left = end - (yield* instantNow())
   const told = left > 0 ? yield* nextOf(left as Micros) : "over"
@@ -27,8 +30,8 @@ export function* nextBefore(end: number): Run<Told> {
 }
 
 /**
- * Follows one object, from a revision on, until `until` is content. Opens the watch again where it ends or breaks, and looks afresh where
- * the server no longer knows that revision. False where the time is up before, or where whoever drives kubectl can't follow anything.
+ * Watches one object from a resourceVersion until `until` returns true. Reopens the watch if it ends or breaks, and
+ * relists if the version has expired. Returns false on timeout, or if the environment does not support watches.
  */
 export function* follow(call: Call, target: Target, from: string, within: Micros, until: Until): Run<boolean> {
   const end = (yield* instantNow()) + within
@@ -63,12 +66,12 @@ const watchPath = ({ kind, namespace, name }: Target, version: string): string =
   collectionPath(kind, namespace) +
   queryText({ fieldSelector: `metadata.name=${name}`, resourceVersion: version, watch: true })
 
-/** A watch is over: from which revision the next goes on, if from any. */
+/** A watch that has ended, and the resourceVersion to resume from, if any. */
 interface Lost {
   readonly version: string | undefined
 }
 
-/** Hears a watch until `until` is content (true), the time is up (false), or it is over. */
+/** Reads a watch until `until` returns true (true), the deadline passes (false), or the watch ends. */
 function* listen(end: number, from: string, until: Until): Run<boolean | Lost> {
   for (let version = from; ;) {
     const left = end - (yield* instantNow())
@@ -83,7 +86,7 @@ function* listen(end: number, from: string, until: Until): Run<boolean | Lost> {
   }
 }
 
-/** An object as it is now: changed, or gone. */
+/** An object's current state, as a MODIFIED or DELETED event. */
 interface Seen {
   readonly event: WatchEvent
   readonly version: string
@@ -121,14 +124,17 @@ function* stop(result: boolean): Run<boolean> {
   return result
 }
 
-/** Lets time pass. False where it does not: whoever drives kubectl stands still, and what has not come by now will not. */
+/** Sleeps. Returns false if the clock did not advance, as on a snapshot, where further waiting is pointless. */
 export function* pause(time: Micros): Run<boolean> {
   const before = yield* instantNow()
   yield { type: "sleep", micros: time }
   return (yield* instantNow()) > before
 }
 
-/** Waits until an object, of that uid where one is known, is gone. False where the time is up; a server that does not answer at first ends the command. */
+/**
+ * Waits until an object is deleted, or replaced by one with another UID. Returns false on timeout, and throws if the
+ * first request fails.
+ */
 export function* untilGone(call: Call, target: Target, uid: string | undefined, within: Micros): Run<boolean> {
   // eslint-disable-next-line require-yield -- other conditions have something to say on the way
   const isGone = function* ({ type, object }: WatchEvent): Run<boolean> {

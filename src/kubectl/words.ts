@@ -1,6 +1,7 @@
 /**
- * Splits a line into words as a POSIX shell does: blanks separate, single quotes keep everything, double quotes keep all but
- * backslashes before `"`, `\`, `$` and backquotes, a backslash keeps one character. Nothing is expanded. Undefined where a quote stays open.
+ * Splits a line into words as a POSIX shell does. Whitespace separates words, and single quotes preserve everything.
+ * Double quotes preserve all but backslashes before `"`, `\`, `$` and backquotes. A backslash escapes one character.
+ * Nothing is expanded. Undefined if a quote is not closed.
  */
 export function splitWords(line: string): string[] | undefined {
   const words: string[] = []

@@ -11,7 +11,7 @@ import { operatorTool } from "./operator-tool.ts"
 
 const home = "/home/learner"
 
-/** What a shell is when it is opened. */
+/** The initial state of a new shell. */
 const fresh: Shell = {
   variables: {
     HOME: home,
@@ -59,7 +59,7 @@ const elsewhere: Readonly<Record<string, string>> = {
   screen: "open another terminal",
 }
 
-/** Where the learner works. */
+/** The machine on which the learner works. */
 export const laptop: Machine = {
   shell: () => fresh,
   files: filesOn,
@@ -77,5 +77,5 @@ export const laptop: Machine = {
   absent: Object.fromEntries(Object.entries(elsewhere).map(([name, where]) => [name, `not on this laptop: ${where}`])),
 }
 
-/** The learner's laptop: lines run in shells, and talk to the cluster over the network. */
+/** The laptop's terminal. Its commands run in shells and reach the cluster over the network. */
 export const terminal = terminalOn(laptop)

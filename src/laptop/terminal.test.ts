@@ -9,7 +9,7 @@ import type { TerminalOutput } from "../shell/terminal.ts"
 
 const topology = { ...defaultTopology, nodes: 1 }
 
-/** A cluster of one node, and whoever sits at the laptop. */
+/** A one-node cluster, with helpers to run commands on the laptop. */
 class Laptop {
   readonly world: World
   #entered = 0
@@ -29,7 +29,7 @@ class Laptop {
     this.world.input(actorId(host, "line" in body || "run" in body ? 1 : 0), body as Body)
   }
 
-  /** Enters a line; gives the name of its run. */
+  /** Enters a command line and returns the ID of its run. */
   enter(line: string, stdin?: string): string {
     const run = `run-${++this.#entered}`
     this.input(laptopOf(topology), { type: "terminal/line", run, line, ...(stdin === undefined ? {} : { stdin }) })
@@ -64,7 +64,7 @@ const pod =
   "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec:\n  terminationGracePeriodSeconds: 4\n  containers: [{name: web, image: busybox, command: [sleep, '1000']}]\n"
 
 describe("the laptop's terminal", () => {
-  it("applies a text over the network, document by document, and says which failed", () => {
+  it("applies a manifest over the network and reports the result of each document", () => {
     const laptop = new Laptop()
     const text = `${settings}---\napiVersion: v1\nkind: Nonsense\nmetadata: {name: x}\n---\napiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {ports: [{port: 99999}]}\n`
     expect(laptop.ask("kubectl apply -f -", text)).toBe(
@@ -79,7 +79,7 @@ describe("the laptop's terminal", () => {
     )
   })
 
-  it("waits for what it deletes until that is gone, unless it is interrupted", () => {
+  it("waits until a deleted object is gone, unless it is interrupted", () => {
     const laptop = new Laptop()
     laptop.ask("kubectl apply -f -", pod)
     const run = laptop.enter("kubectl delete pod web")
@@ -126,7 +126,7 @@ describe("the laptop's terminal", () => {
     expect(laptop.ask("kubectl describe pod -l app=web")).toContain("Image:          nginx:1.27")
   })
 
-  it("says what a shell and kubectl say of what they don't know", () => {
+  it("prints the shell's and kubectl's errors for invalid input", () => {
     const laptop = new Laptop()
     expect(laptop.ask("lss -l", undefined, 1)).toBe("bash: lss: command not found\nexit 127")
     expect(laptop.ask("", undefined, 1)).toBe("exit 0")
@@ -142,7 +142,7 @@ describe("the laptop's terminal", () => {
     )
   })
 
-  it("tells a server that is not there from one that does not answer", () => {
+  it("distinguishes a refused connection from a timeout", () => {
     const laptop = new Laptop()
     laptop.input(1 as HostId, { type: "process/stop", process: "kube-apiserver" })
     laptop.run(5)
@@ -155,7 +155,7 @@ describe("the laptop's terminal", () => {
     )
   })
 
-  it("goes on waiting when the server was away, and learns what happened meanwhile", () => {
+  it("keeps waiting through an API server outage and sees later changes", () => {
     const laptop = new Laptop()
     laptop.ask(
       "kubectl apply -f -",
@@ -174,7 +174,7 @@ describe("the laptop's terminal", () => {
     expect(laptop.said(waits)).toBe('pod "web" deleted from default namespace\nexit 0')
   })
 
-  it("runs so many commands at once, and says when there are too many", () => {
+  it("limits the number of concurrent commands and reports when it is reached", () => {
     const laptop = new Laptop()
     laptop.ask(
       "kubectl apply -f -",
@@ -187,7 +187,7 @@ describe("the laptop's terminal", () => {
     )
   })
 
-  it("ends a request, and a stream, where its time is up", () => {
+  it("ends watches and log streams at --request-timeout", () => {
     const laptop = new Laptop()
     expect(laptop.ask("kubectl get cm -w --request-timeout=3s")).toMatch(
       /^NAME +DATA +AGE\nkube-root-ca.crt +1 +\w+\nexit 0$/,

@@ -49,7 +49,7 @@ export class ExecutionError extends TemplateError {
   }
 }
 
-/** What a missing map key gives, as in Go's option `missingkey`: no value, nil or an error. */
+/** The result of a missing map key, as in Go's option `missingkey`: no value, nil or an error. */
 type MissingKey = "invalid" | "zero" | "error"
 
 /** Go has much higher limits or none. These keep a runaway template from freezing the page. */
@@ -103,7 +103,7 @@ export class TemplateSet {
 export class GoTemplate {
   readonly #set: TemplateSet
 
-  /** Throws a TemplateError where the template is wrong. */
+  /** Throws a TemplateError if the template is invalid. */
   constructor(text: string, { allowMissingKeys }: { readonly allowMissingKeys: boolean }) {
     this.#set = new TemplateSet(kubectlFunctions, allowMissingKeys ? "invalid" : "error")
     this.#set.parse({ name: "output", text })
@@ -334,7 +334,7 @@ class Execution {
 
 const placeOf = (term: Term | undefined): Place | undefined => (term && "place" in term ? term.place : undefined)
 
-/** What `range` goes over: a list, a map in the order of its keys, or a count. Undefined for anything else. */
+/** The entries that `range` iterates over: a list, a map in key order, or a count. Undefined for anything else. */
 function entriesOf(value: Value): readonly (readonly [Value, Value])[] | undefined {
   if (isNil(value)) return []
   if (typeof value === "number" && Number.isInteger(value))

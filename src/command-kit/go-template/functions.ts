@@ -148,7 +148,7 @@ function sliced(
   return item.slice(from as number, to as number)
 }
 
-/** Whether there is something behind these keys that is not nothing. */
+/** Whether this path of keys leads to a non-nil value. */
 function exists(item: Value, keys: readonly Value[]): boolean {
   const found = keys.reduce<Value>((value, key) => {
     if (isList(value)) return typeof key === "number" ? value[key] : undefined

@@ -16,7 +16,7 @@ const pod = {
   },
 }
 
-/** What a template makes of the Pod, and why it went no further; or why it is none. */
+/** Renders a template with the Pod. A parse or execution error is appended after "! ". */
 function made(template: string, allowMissingKeys = true): string {
   try {
     const { text, problem } = new GoTemplate(template, { allowMissingKeys }).text(pod)
@@ -27,7 +27,7 @@ function made(template: string, allowMissingKeys = true): string {
   }
 }
 
-// What the real kubectl answered for templates of this shape.
+// The expected output is that of the real kubectl for templates of this shape.
 test.each([
   [
     "{{.kind}} {{.metadata.labels}} {{.nosuch}} {{.metadata.none}} {{.nosuch.deeper}}",
@@ -98,7 +98,7 @@ test.each([
   expect(made(template)).toBe(`! ${why}`)
 })
 
-test("a key that is missing is an error where that is asked for, after what was printed before it", () => {
+test("without allowMissingKeys, a missing key is an error that follows the output so far", () => {
   expect(made("{{.kind}} {{.metadata.nosuch}}", false)).toBe(
     'Pod ! template: output:1:21: executing "output" at <.metadata.nosuch>: map has no entry for key "nosuch"',
   )

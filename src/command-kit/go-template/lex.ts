@@ -1,9 +1,9 @@
 import { TemplateError, type Source } from "./nodes.ts"
 
-/** A piece of a template: text, or what stands between braces as words. `at` is where it begins. */
+/** A piece of a template: literal text, or the tokens of an action. `at` is a token's offset. */
 export type Piece =
   | { readonly type: "text"; readonly text: string }
-  /** `end` is where its last word ends. */
+  /** `end` is the offset after its last token. */
   | { readonly type: "action"; readonly tokens: readonly Token[]; readonly end: number }
 
 export interface Token {
@@ -14,7 +14,7 @@ export interface Token {
 
 const blank = /[ \t\r\n]/
 
-/** Splits a template where its braces are; `{{-` and `-}}` take the blanks beside them away. */
+/** Splits a template into text and actions. `{{-` and `-}}` trim the adjacent whitespace. */
 export function pieces(source: Source): readonly Piece[] {
   const template = source.text
   const found: Piece[] = []
@@ -39,7 +39,7 @@ const trimmed = (text: string, start: boolean, end: boolean): string => {
   return end ? from.replace(/[ \t\r\n]+$/, "") : from
 }
 
-/** Blanks at both ends say nothing. */
+/** Builds an action, dropping leading and trailing whitespace tokens. */
 function actionOf(tokens: readonly Token[]): Piece {
   const [first, last] = [
     tokens.findIndex(({ type }) => type !== "space"),
@@ -50,7 +50,7 @@ function actionOf(tokens: readonly Token[]): Piece {
 }
 
 interface Action {
-  /** Undefined of a comment. */
+  /** Undefined for a comment. */
   readonly tokens: readonly Token[] | undefined
   readonly end: number
   readonly trims: boolean
@@ -110,6 +110,6 @@ function tokenAt(source: Source, place: number): Token {
   )
 }
 
-/** What is wrong with the text of a template: it is told with its line. */
+/** A syntax error in a template, with its line number. */
 export const at = ({ name, text }: Source, place: number, why: string): TemplateError =>
   new TemplateError(`template: ${name}:${text.slice(0, place).split("\n").length}: ${why}`)

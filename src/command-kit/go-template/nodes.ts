@@ -21,14 +21,14 @@ export type Part =
   | { readonly type: "template"; readonly name: string; readonly pipe: Pipe | undefined; readonly place: Place }
   | { readonly type: "jump"; readonly to: Jump }
 
-/** Out of a loop, or to its next round. */
+/** Exits a loop, or skips to its next iteration. */
 export type Jump = "break" | "continue"
 export type Parts = readonly Part[]
 
-/** `$a, $b := first arg | second`: each command gets what the one before it gave as its last argument. */
+/** `$a, $b := first arg | second`: each command receives the previous command's result as its last argument. */
 export interface Pipe {
   readonly variables: readonly string[]
-  /** Whether it sets variables that are there already. */
+  /** Whether it assigns to existing variables (`=`) instead of declaring new ones (`:=`). */
   readonly assigns: boolean
   readonly commands: readonly Command[]
 }
@@ -38,7 +38,7 @@ export interface Command {
   readonly place: Place
 }
 
-/** Where something stands in the template's text, and how it reads, for errors. */
+/** The offset and source text of a node, for error messages. */
 export interface Place {
   readonly at: number
   readonly text: string
@@ -48,7 +48,7 @@ export type Term =
   | { readonly type: "dot" }
   | { readonly type: "constant"; readonly value: string | number | Float | boolean | null }
   | { readonly type: "function"; readonly name: string; readonly place: Place }
-  /** Fields of something, one after the other; of the dot where `of` is undefined. */
+  /** A chain of field accesses on `of`, or on the dot if `of` is undefined. */
   | {
       readonly type: "fields"
       readonly of: Term | undefined
@@ -58,5 +58,5 @@ export type Term =
   | { readonly type: "variable"; readonly name: string }
   | { readonly type: "pipe"; readonly pipe: Pipe }
 
-/** What is wrong with a template or went wrong with an object, as the template engine says it. */
+/** A parse or execution error, with the message of Go's template engine. */
 export class TemplateError extends Error {}

@@ -11,7 +11,7 @@ export function parseGoTemplate(source: Source, isFunction: (name: string) => bo
 
 interface List {
   readonly parts: Parts
-  /** The words of the action that it ended with: `{{end}}`, `{{else …}}`. */
+  /** The action that ended the list: `{{end}}` or `{{else …}}`. */
   readonly end: "end" | "else" | undefined
 }
 
@@ -24,7 +24,7 @@ class Parser {
   #tokens: Token[] = []
   #end = 0
   #loops = 0
-  /** The names of the variables that are known here, the innermost last. */
+  /** The names of the variables in scope, innermost last. */
   #known: string[] = ["$"]
 
   constructor(source: Source, isFunction: (name: string) => boolean) {
@@ -127,7 +127,7 @@ class Parser {
     return { type, pipe, body: then.parts, otherwise }
   }
 
-  /** After `{{else`: `{{else if …}}` and `{{else with …}}` share the end. */
+  /** Parses what follows `{{else`. `{{else if …}}` and `{{else with …}}` share the outer `{{end}}`. */
   #otherwise(type: "if" | "with" | "range"): Parts {
     const [word] = this.#skipSpace()
     if (word?.type === "word" && word.text === type && type !== "range") {
@@ -195,7 +195,7 @@ class Parser {
     const token = this.#take() as Token
     const of = this.#term(token, context)
     const fields: string[] = []
-    // Upstream names the place of the second field where there is more than one.
+    // Upstream reports the position of the second field if there is more than one.
     let place = token.at
     for (let next = this.#peek(); next?.type === "field"; next = this.#peek()) {
       if (fields.length === 0) place = next.at

@@ -37,7 +37,7 @@ export class GoObject {
 export interface Parameter<T extends Value> {
   readonly type: string
   readonly accepts: (value: Value) => value is T
-  /** What stands in for no value, if the type can be nil. */
+  /** The substitute for a missing value, if the type can be nil. */
   readonly zero?: () => T
 }
 
@@ -134,7 +134,7 @@ export function withFloats(value: Value): Value {
   return value
 }
 
-/** Whether `if` takes a value: anything that is not empty, zero or false. */
+/** Whether `if` treats a value as true: anything that is not empty, zero or false. */
 export function isTrue(wrapped: Value): boolean {
   const value = unwrapped(wrapped)
   if (value instanceof Float) return value.value !== 0

@@ -1,4 +1,4 @@
-// `helm get` prints what is stored for a revision. It never looks at the live objects.
+// `helm get` prints the stored data of a revision. It never reads the live objects.
 import { toYaml } from "../../api/yaml-writer.ts"
 import { print, type Run } from "../../command-kit/asks.ts"
 import type { Flag, Flags } from "../../command-kit/flags.ts"

@@ -42,7 +42,7 @@ function* nameAndChart({ args: [first = "", second], flags }: Invocation): Run<r
   return [`${baseName(first).replace(/\..*/, "") || "chart"}-${Math.floor((yield* instantNow()) / seconds(1))}`, first]
 }
 
-/** Creates what is in crds/ unless it exists. Helm never upgrades or deletes it. */
+/** Creates the objects in crds/ that do not exist yet. Helm never upgrades or deletes them. */
 function* installDefinitions(cluster: Cluster, chart: Chart): Run<void> {
   for (const [path, text] of definitionsOf(chart)) {
     const targets = yield* withContext(`failed to install CRD ${path}`, targetsOf(cluster, text))

@@ -1,4 +1,4 @@
-// Sprig's arithmetic and conversions. What is not a number counts as 0.
+// Sprig's arithmetic and conversions. A value that is not a number counts as 0.
 import {
   anyValue,
   CallError,

@@ -9,13 +9,13 @@ import { readPairs, type Pairs } from "../pairs.ts"
 import { byText } from "../../api/go-json.ts"
 import { selects } from "../targets.ts"
 
-/** Such a command needs somebody to change before anything to change. */
+/** Throws if the command line names no resources. */
 export function refuseNothing(call: Call, resources: readonly string[]): void {
   if (resources.length === 0 && !call.flags.given("filename"))
     throw refuse("one or more resources must be specified as <resource> <name> or <resource>/<name>")
 }
 
-/** What the commands that change maps of metadata understand. */
+/** The flags shared by `annotate` and `label`. */
 export const metadataFlags: readonly Flag[] = [
   ...filenameFlags,
   selectorFlag,
@@ -31,7 +31,7 @@ export const metadataFlags: readonly Flag[] = [
   { name: "resource-version", type: "text" },
 ]
 
-/** `kubectl annotate`: sets, changes and takes away annotations. */
+/** `kubectl annotate`: adds, changes and removes annotations. */
 export const annotate: Command = {
   name: "annotate",
   flags: metadataFlags,
@@ -50,7 +50,7 @@ export const annotate: Command = {
   },
 }
 
-/** One version can't be that of many objects. */
+/** Rejects `--resource-version` unless the command targets a single object. */
 export function checkVersion(call: Call, resources: readonly string[]): void {
   if (call.flags.text("resource-version") === "") return
   const isSingle =
@@ -69,7 +69,7 @@ export function* listEntries(map: Readonly<Record<string, string>> = {}): Run<un
   return undefined
 }
 
-/** A patch of metadata, which only fits the revision that was said. */
+/** A metadata patch, with `--resource-version` as a precondition if it is given. */
 export const metadataPatch = ({ flags }: Call, fields: JsonObject): JsonObject => ({
   metadata: {
     ...fields,
@@ -77,7 +77,7 @@ export const metadataPatch = ({ flags }: Call, fields: JsonObject): JsonObject =
   },
 })
 
-/** Why a rollout was begun: the next may always say so anew. */
+/** Records the reason for a rollout. It can always be replaced without `--overwrite`. */
 const changeCause = "kubernetes.io/change-cause"
 
 function* change(call: Call, subject: Subject, { set, removed }: Pairs): Run<Trouble | undefined> {
@@ -112,14 +112,14 @@ function* change(call: Call, subject: Subject, { set, removed }: Pairs): Run<Tro
   return undefined
 }
 
-/** A map with some entries set and others gone. */
+/** A copy of a map with some entries set and others removed. */
 export const updated = (
   before: Readonly<Record<string, string>>,
   set: Readonly<Record<string, string>>,
   gone: readonly string[],
 ): JsonObject => Object.fromEntries(Object.entries({ ...before, ...set }).filter(([key]) => !gone.includes(key)))
 
-/** An object with another map in its metadata; an empty one stays away. */
+/** Replaces an object's labels or annotations. An empty map is omitted. */
 export function withMap(object: JsonObject, field: "labels" | "annotations", map: JsonObject): JsonObject {
   const { [field]: _before, ...metadata } = (object["metadata"] ?? {}) as JsonObject
   return { ...object, metadata: { ...metadata, ...(Object.keys(map).length > 0 ? { [field]: map } : {}) } }

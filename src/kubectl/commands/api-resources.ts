@@ -8,13 +8,13 @@ import { byText } from "../../api/go-json.ts"
 import { tableStyle, tabulate } from "../../command-kit/tabwriter.ts"
 import { printed, printerOf } from "../printers.ts"
 
-/** `kubectl api-resources`: the types that the server serves, in the version that it prefers. */
+/** `kubectl api-resources`: lists the resource types that the server serves, in their preferred versions. */
 export const apiResources: Command = {
   name: "api-resources",
   flags: [
     outputFlag,
     { name: "api-group", type: "text" },
-    // What was learned of the server is remembered anyway.
+    // Has no effect: discovery is always cached.
     { name: "cached", type: "bool" },
     { name: "categories", type: "list" },
     { name: "namespaced", type: "bool" },
@@ -47,7 +47,7 @@ export const apiResources: Command = {
   },
 }
 
-/** Of a type that is served in several versions, the one that comes first. */
+/** Keeps only the first version of each type. */
 function preferred(types: readonly ResourceType[]): readonly ResourceType[] {
   const first = new Map<string, ResourceType>()
   for (const type of types)

@@ -17,7 +17,7 @@ import { goJson } from "../../api/go-json.ts"
 import { toYaml } from "../../api/yaml-writer.ts"
 import { fieldValidation, validateFlag } from "../validation.ts"
 
-/** `kubectl apply view-last-applied`: what was applied the last time. */
+/** `kubectl apply view-last-applied`: prints the last applied configuration. */
 export const viewLastApplied: Command = {
   name: "apply view-last-applied",
   flags: [...filenameFlags, selectorFlag, outputFlag, allFlag],
@@ -48,7 +48,7 @@ export const viewLastApplied: Command = {
   },
 }
 
-/** `kubectl apply set-last-applied -f`: notes a text as what was applied the last time, without applying it. */
+/** `kubectl apply set-last-applied -f`: stores a manifest as the last applied configuration, without applying it. */
 export const setLastApplied: Command = {
   name: "apply set-last-applied",
   flags: [...filenameFlags, outputFlag, dryRunFlag, { name: "create-annotation", type: "bool" }],
@@ -95,7 +95,7 @@ const header = `# Please edit the 'last-applied-configuration' annotations below
 #
 `
 
-/** `kubectl apply edit-last-applied`: the same by hand. */
+/** `kubectl apply edit-last-applied`: opens the last applied configuration in an editor. */
 export const editLastApplied: Command = {
   name: "apply edit-last-applied",
   flags: [...filenameFlags, outputFlag, validateFlag, { name: "field-manager", type: "text" }],
@@ -116,7 +116,7 @@ export const editLastApplied: Command = {
   },
 }
 
-/** An object as its note has it, if it has one. */
+/** Replaces the subject's object with its last applied configuration. Empty if it has none. */
 function asNoted(subject: Subject): Subject[] {
   const note = lastApplied(subject.object as unknown as JsonObject)
   return note === undefined

@@ -17,7 +17,10 @@ import { applyManagerOf, applyServerSide, isServerSide, serverSideFlags } from "
 import { fieldValidation, validateFlag } from "../validation.ts"
 import { untilGone } from "../waiting.ts"
 
-/** `kubectl apply -f`: brings objects to what a text says, leaving alone what others have added. The client merges, unless `--server-side` is given. */
+/**
+ * `kubectl apply -f`: updates objects to match their manifests and keeps fields that other clients added. The client
+ * merges, unless `--server-side` is given.
+ */
 export const apply: Command = {
   name: "apply",
   flags: [
@@ -121,7 +124,7 @@ function* create(call: Call, { kind, namespace, object, source }: Manifest, sett
     : { ok: false, trouble: withSource(made.trouble, "creating", source) }
 }
 
-/** client-go's patcher: five more attempts where somebody else wrote meanwhile, a second apart after the first. */
+/** As in client-go's patcher, a conflict is retried five times, with a one-second delay after the first retry. */
 const retriesMax = 5
 
 function* change(call: Call, manifest: Manifest, first: JsonObject, settings: Settings): Run<Result> {
@@ -158,7 +161,10 @@ function* change(call: Call, manifest: Manifest, first: JsonObject, settings: Se
 
 const isInvalid = (trouble: Trouble): boolean => trouble.type === "status" && trouble.status.reason === "Invalid"
 
-/** With `--force` what can't be changed is removed, and made anew; or as it was, where that is refused too. Upstream: the patcher's deleteAndCreate. */
+/**
+ * With `--force`, deletes and re-creates an object that cannot be patched. Restores the original if the create fails.
+ * Upstream: the patcher's deleteAndCreate.
+ */
 function* makeAnew(
   call: Call,
   { kind, namespace, name }: Manifest,

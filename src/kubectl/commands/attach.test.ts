@@ -4,7 +4,7 @@ import { Laptop } from "../../testing/laptop.ts"
 const notice =
   "All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing enter.\n"
 
-/** Types line by line, a second after the other. */
+/** Types the lines one second apart. */
 function type(laptop: Laptop, run: string, ...lines: readonly string[]): void {
   for (const line of lines) {
     laptop.tell({ type: "terminal/type", run, text: `${line}\n` })
@@ -12,12 +12,12 @@ function type(laptop: Laptop, run: string, ...lines: readonly string[]): void {
   }
 }
 
-it("gives who runs a new Pod a shell in it, until it exits, and takes the Pod away", () => {
+it("run --rm -it opens a shell in a new Pod and deletes the Pod when the shell exits", () => {
   const laptop = new Laptop()
   const run = laptop.enter("kubectl run debug --rm -it --image=busybox:1.37 -- sh", { shell: "1" })
   laptop.run(5)
   expect(laptop.said(run)).toBe(notice)
-  // The prompt came before anybody was attached.
+  // The first prompt was printed before kubectl attached.
   type(laptop, run, "", "hostname", "cd /tmp", "exit")
   expect(laptop.said(run).slice(notice.length)).toBe(
     "/ # debug\n/ # /tmp # Session ended, resume using 'kubectl attach debug -c debug -i -t' command when the pod is running\npod \"debug\" deleted from default namespace\n[0]",
@@ -26,7 +26,7 @@ it("gives who runs a new Pod a shell in it, until it exits, and takes the Pod aw
   expect(laptop.ask("kubectl get pods")).toBe("No resources found in default namespace.\n[0]")
 })
 
-it("runs a Pod as a command: with what is piped to it, its words, and its code", () => {
+it("run -i passes piped input to the Pod and returns its output and exit code", () => {
   const laptop = new Laptop()
   expect(
     laptop.ask(
@@ -43,7 +43,7 @@ it("runs a Pod as a command: with what is piped to it, its words, and its code",
   )
 })
 
-it("attaches to what runs: hears it from now on, types for it where it reads, and leaves it running", () => {
+it("attach streams new output, forwards input with -i, and leaves the container running", () => {
   const laptop = new Laptop()
   const reads = {
     name: "reads",

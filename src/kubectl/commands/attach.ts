@@ -5,7 +5,7 @@ import { refuse } from "../../command-kit/errors.ts"
 import { podMeant, podRunningTimeoutFlag } from "../pods/pods-of.ts"
 import { containerMeant, converse, hasTerminal, terminalFlags } from "../pods/session.ts"
 
-/** `kubectl attach`: hears what the process of a container says from now on, with -i joined to what is typed here. */
+/** `kubectl attach`: streams new output of a container's main process. With -i, also forwards standard input. */
 export const attach: Command = {
   name: "attach",
   flags: [{ name: "container", short: "c", type: "text" }, podRunningTimeoutFlag, ...terminalFlags],
@@ -27,7 +27,10 @@ export const attach: Command = {
 const notice =
   "All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing enter.\n"
 
-/** Joins whoever calls with a container of a Pod, by default the first, until that ends. Upstream: AttachOptions.Run. */
+/**
+ * Attaches the terminal to a container of a Pod, by default the first, until the session ends. Upstream:
+ * AttachOptions.Run.
+ */
 export function* attachTo(call: Call, pod: Pod): Run<void> {
   const { flags } = call
   const quiet = flags.bool("quiet")

@@ -9,7 +9,7 @@ import { byText } from "../../api/go-json.ts"
 import { breakDown, compact, type PolicyRule } from "../../api/rbac/rules.ts"
 import { tableStyle, tabulate } from "../../command-kit/tabwriter.ts"
 
-/** `kubectl auth can-i VERB RESOURCE`: asks the server whether the caller may; exit code 1 where not. */
+/** `kubectl auth can-i VERB RESOURCE`: checks whether the caller is authorized. Exits with 1 if not. */
 export const authCanI: Command = {
   name: "auth can-i",
   flags: [
@@ -72,7 +72,7 @@ const resourceVerbs = [
   "attest",
 ]
 const pathVerbs = ["get", "put", "post", "head", "options", "delete", "patch", "*"]
-/** What RBAC knows and no server serves. */
+/** Resources that RBAC rules can name even if discovery does not list them. */
 const unserved = ["users", "groups", "serviceaccounts", "signers"]
 
 /** Warnings of this command end with an empty line. */
@@ -129,7 +129,7 @@ function resourceOf({ resources = [], apiGroups = [] }: PolicyRule): string {
   return [apiGroups[0] ? `${resource}.${apiGroups[0]}` : resource, ...subresource].join("/")
 }
 
-/** `--list`: all that the server says the caller may do in a namespace. */
+/** `--list`: prints the rules that the server reports for the caller in a namespace. */
 function* listAllowed(call: Call): Run<void> {
   const { flags } = call
   if (call.args.length > 0) throw refuse("list option must be specified with no arguments")
@@ -165,7 +165,7 @@ function* listAllowed(call: Call): Run<void> {
   )
 }
 
-/** `kubectl auth whoami`: as whom the server sees the caller. */
+/** `kubectl auth whoami`: prints the identity that the server authenticated. */
 export const authWhoAmI: Command = {
   name: "auth whoami",
   flags: [outputFlag],

@@ -8,7 +8,7 @@ import { refuse, type Trouble } from "../../command-kit/errors.ts"
 import { createMade, filled, metadataFor, requireFlags } from "../generate.ts"
 import { dryRunOf } from "../output.ts"
 
-/** `kubectl autoscale`: a HorizontalPodAutoscaler for what can be scaled. */
+/** `kubectl autoscale`: creates a HorizontalPodAutoscaler for a scalable resource. */
 export const autoscale: Command = {
   name: "autoscale",
   flags: [
@@ -52,7 +52,7 @@ function metricsOf({ flags }: Call): readonly JsonObject[] {
   ]
 }
 
-/** "70%" of what is requested, or an amount; without a unit thousandths of a core, or mebibytes. */
+/** Parses a percentage of the request ("70%") or a quantity. A number without a unit means millicores or mebibytes. */
 function targetOf(text: string, resource: "cpu" | "memory"): JsonObject {
   if (text.endsWith("%")) {
     const digits = text.slice(0, -1)

@@ -15,7 +15,7 @@ import { readPairs } from "../pairs.ts"
 import { selectorObject } from "../selector-object.ts"
 import { existingTaints, parseTaints, reorganizeTaints, type Taint } from "../taints.ts"
 
-/** What a command says of one object. */
+/** Runs a command against a store that holds one object. */
 const run = (argv: readonly string[], object: object): Said =>
   runAgainst({ argv }, stillStore([object as ApiObject]), instant(0))
 
@@ -26,7 +26,7 @@ const pod = {
   spec: {},
 }
 
-/** The columns of these tests' rows; each test has some of them. */
+/** The columns of the upstream test tables. Each test uses a subset. */
 interface Value {
   readonly args: readonly string[]
   readonly overwrite: boolean
@@ -47,7 +47,7 @@ interface Value {
   readonly err?: boolean
 }
 
-/** What `kubectl rollout status --watch=false` says. */
+/** Checks the output of `kubectl rollout status --watch=false`. */
 function rollout(kind: string, { generation, specReplicas = 3, strategy, status, msg, err = false }: Value): void {
   const spec = {
     replicas: specReplicas,
@@ -73,7 +73,7 @@ function pairs(words: readonly string[], what: string): ReturnType<typeof readPa
   }
 }
 
-/** What a table leaves away that any object has. */
+/** Fills in the apiVersion, name and namespace that the tables omit. */
 const whole = (object: object, namespace = "default"): ApiObject => {
   const { kind, metadata = {} } = object as { readonly kind: string; readonly metadata?: object }
   const type = builtinRegistry.kinds.find(
@@ -87,7 +87,7 @@ const whole = (object: object, namespace = "default"): ApiObject => {
   } as ApiObject
 }
 
-/** What a command makes of one object, without sending it. */
+/** Runs a command as a client dry run and returns the resulting object. */
 function made(
   argv: readonly string[],
   object: object,
@@ -98,7 +98,7 @@ function made(
 
 const type = (object: ApiObject): string => `${object.kind.toLowerCase()}/${object.metadata.name}`
 
-/** Whether a look fails, as a table says. */
+/** Calls a function and returns its result, or expects it to throw if the table row says that it fails. */
 function looks<T>(look: () => T, fails: unknown): T | undefined {
   if (fails !== true) return look()
   expect(look).toThrow()
@@ -115,7 +115,7 @@ const selectorWord = ({ matchLabels = {}, matchExpressions = [] }: SelectorObjec
     ),
   ].join(",")
 
-/** A template that a ControllerRevision of `target` brings back over `source`, as the expectation has it. */
+/** Checks that applying a ControllerRevision patch to `source` restores the expected template. */
 function restores(
   {
     source,
@@ -132,7 +132,7 @@ function restores(
   expect(restored.spec.template).toEqual(template)
 }
 
-/** Each knows the columns of its own rows. */
+/** Checks that declare their own row types. */
 const more: Readonly<Record<string, (row: never) => void>> = {
   TestCanBeExposed: ({ kind: { Kind, Group } }: { kind: { Kind: string; Group: string } }) =>
     expect(canBeExposed({ kind: Kind, group: Group })).toBe(true),
@@ -489,7 +489,7 @@ for (const name of [
 ])
   Object.assign(more, { [name]: sets })
 
-/** What `kubectl set selector` makes of an object. */
+/** Checks the result of `kubectl set selector` on an object. */
 function sets({
   args: { obj, selector },
   wantErr,
@@ -517,7 +517,7 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
     expect(stderr).toBe(expectedError ? `error: ${expectedError.$error}\n` : "")
   },
   TestParseLabels({ labels, expectErr, expected = {} }) {
-    // "ab" is no pair, and so a resource: the command fails later, when it looks for it.
+    // "ab" is not a pair, so it is parsed as a resource. The command fails later, when it looks that up.
     const read = pairs(labels, "label")
     expect(read === undefined || read.resources.length > 2).toBe(expectErr)
     if (!expectErr) expect(read?.set).toEqual(expected)
@@ -535,7 +535,7 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
   TestStatefulSetStatusViewerStatus: (value) => rollout("StatefulSet", value),
 }
 
-/** Parts of other programs, or of commands that are not here. */
+/** Upstream tests of other programs, or of commands that are not implemented. */
 const elsewhere =
   /AddOrUpdateTaint|TaintExists|TaintKeyExists|RemoveTaint|ValidateTaint$|TaintSetDiff|Whitelist|MergeTolerations|ActivePods|GetPodQOS/
 
@@ -559,13 +559,13 @@ describeTable("kubectl-rollout-and-edit", (cases) => {
       }
     })
   }
-  describe("afterwards", () => {
+  describe("known failures", () => {
     test("the list of failing cases only shrinks", () => {
       if (process.env["ORRERY_FORGET"]) writeFileSync(failingFile, wrong.map((id) => `${id}\n`).join(""))
       else
         expect(
           [...failing].filter((id) => !wrong.includes(id)),
-          "on the list, but right by now: take them off with ORRERY_FORGET=1",
+          "listed as failing but now passing: remove them with ORRERY_FORGET=1",
         ).toEqual([])
     })
   })

@@ -5,8 +5,8 @@ import type { Command } from "../command.ts"
 import { compiledIn } from "../discovery.ts"
 
 /**
- * `kubectl cluster-info`: where the control plane and the Services are that belong to the cluster. The real one writes in colours where its
- * output is a terminal; here it never is.
+ * `kubectl cluster-info`: prints the addresses of the control plane and the cluster Services. The real kubectl colours
+ * its output on a terminal; this one never does.
  */
 export const clusterInfo: Command = {
   name: "cluster-info",
@@ -24,7 +24,7 @@ export const clusterInfo: Command = {
         (service["spec"] as { readonly ports?: readonly { readonly name?: string; readonly port: number }[] }).ports ??
         []
       const [port] = ports
-      // Proxied by the server, by the name of its first port where it has one.
+      // The URL goes through the API server's proxy, and names the Service's first port if it has one.
       const proxied =
         ports.length === 0 ? name : `${name}:${port?.name ?? (ports.length > 1 ? String(port?.port) : "")}`
       return `${textAt(labels, "kubernetes.io/name") || name} is running at ${call.client.server}/api/v1/namespaces/${namespace}/services/${proxied.replace(/:$/, "")}/proxy\n`

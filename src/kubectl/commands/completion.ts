@@ -5,7 +5,7 @@ import { misuse, refuse } from "../../command-kit/errors.ts"
 
 const shells = ["bash", "fish", "powershell", "zsh"]
 
-/** Tab completion is built into the terminal, so sourcing the output of this command has nothing to do. */
+/** Tab completion is built into the terminal, so sourcing the output of this command has no effect. */
 export const completion: Command = {
   name: "completion",
   flags: [],

@@ -5,7 +5,7 @@ import { refuse } from "../../command-kit/errors.ts"
 import { changeCurrent, changeEntries, fileToChange } from "../kubeconfig-change.ts"
 import { readKubeconfig } from "../kubeconfig.ts"
 
-/** Exactly so many words, or what the real one says of others. */
+/** Returns exactly `count` arguments, or throws the real kubectl's error. */
 export function argumentsOf({ args }: Call, count: number): readonly string[] {
   if (args.length !== count) throw refuse(`Unexpected args: [${args.join(" ")}]`)
   return args
@@ -27,7 +27,7 @@ export const configUseContext: Command = {
   },
 }
 
-/** `kubectl config set-context NAME | --current`: what stays unsaid stays as it is. */
+/** `kubectl config set-context NAME | --current`: fields without a flag keep their values. */
 export const configSetContext: Command = {
   name: "config set-context",
   local: true,
@@ -51,7 +51,7 @@ export const configSetContext: Command = {
   },
 }
 
-/** `kubectl config rename-context NAME NEW_NAME`; the current context stays the current one. */
+/** `kubectl config rename-context NAME NEW_NAME`. Also updates `current-context` if it names that context. */
 export const configRenameContext: Command = {
   name: "config rename-context",
   local: true,

@@ -12,7 +12,9 @@ import { argumentsOf } from "./config-contexts.ts"
 
 const embedFlag = { name: "embed-certs", type: "bool" } as const
 
-/** `kubectl config set-cluster NAME`: a certificate authority and no checks at all exclude each other. */
+/**
+ * `kubectl config set-cluster NAME`. A certificate authority and `--insecure-skip-tls-verify` are mutually exclusive.
+ */
 export const configSetCluster: Command = {
   name: "config set-cluster",
   local: true,
@@ -39,7 +41,7 @@ export const configSetCluster: Command = {
   },
 }
 
-/** `kubectl config set-credentials NAME`: a token and a password exclude each other. */
+/** `kubectl config set-credentials NAME`. A token and a password are mutually exclusive. */
 export const configSetCredentials: Command = {
   name: "config set-credentials",
   local: true,
@@ -73,7 +75,7 @@ function without(value: JsonObject, fields: readonly string[]): JsonObject {
   return Object.fromEntries(Object.entries(value).filter(([field]) => !fields.includes(field)))
 }
 
-/** With the path of a file, or with what is in it. */
+/** Sets a field to a file's path, or with `--embed-certs` to its contents. */
 function* withFile(flags: Flags, field: string, value: JsonObject, kubeconfig: string): Run<JsonObject> {
   if (!flags.given(field)) return value
   const path = flags.text(field)

@@ -40,7 +40,7 @@ export const configGetContexts: Command = {
   },
 }
 
-/** `kubectl config get-clusters` and `get-users`: their names. */
+/** `kubectl config get-clusters` and `get-users`: list the names of the entries. */
 function namesCommand(name: string, section: "clusters" | "users"): Command {
   return {
     name,

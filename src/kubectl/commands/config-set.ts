@@ -6,12 +6,15 @@ import { changeCurrent, changeEntries } from "../kubeconfig-change.ts"
 import { readKubeconfig, sections, type Kubeconfig, type Section } from "../kubeconfig.ts"
 import { argumentsOf } from "./config-contexts.ts"
 
-/** A place in a kubeconfig: `current-context`, or `users.NAME.FIELD`, of which only `unset` takes less. */
+/**
+ * A property path in a kubeconfig, such as `current-context` or `users.NAME.FIELD`. Only `unset` accepts a partial
+ * path.
+ */
 type Place =
   | { readonly type: "current" }
   | { readonly type: "entry"; readonly section: Section; readonly name: string; readonly field: string }
 
-/** Names may have dots in them; those that are known go before. */
+/** Parses a property path. Entry names may contain dots, so existing names are tried first. */
 function placeOf(property: string, config: Kubeconfig): Place {
   if (property === "current-context") return { type: "current" }
   const [section = "", ...words] = property.split(".")
@@ -48,7 +51,7 @@ export const configSet: Command = {
   },
 }
 
-/** `kubectl config unset PROPERTY`: a field, an entry, or all of a sort. */
+/** `kubectl config unset PROPERTY`: removes a field, an entry, or a whole section. */
 export const configUnset: Command = {
   name: "config unset",
   local: true,

@@ -7,7 +7,7 @@ import { asObject } from "../kubeconfig-change.ts"
 import { readKubeconfig, withResolvedPaths, type Kubeconfig, type Named } from "../kubeconfig.ts"
 import { printed, printerOf } from "../printers.ts"
 
-/** `kubectl config view`: the kubeconfig as kubectl understands it, without what is secret. */
+/** `kubectl config view`: prints the merged kubeconfig, with secrets redacted. */
 export const configView: Command = {
   name: "config view",
   local: true,
@@ -43,7 +43,7 @@ export const configCurrentContext: Command = {
 
 type Shown = Omit<Kubeconfig, "files">
 
-/** Only what the current context uses. */
+/** Keeps only the entries that the current context uses. */
 function minified({ clusters, users, contexts, currentContext }: Shown): Shown {
   if (currentContext === "") throw refuse("current-context must exist in order to minify")
   const context = contexts.find(({ name }) => name === currentContext)
@@ -72,7 +72,7 @@ function withoutSecrets({ clusters, users, ...rest }: Shown): Shown {
   return { ...rest, clusters: hidden(clusters), users: hidden(users) }
 }
 
-/** With the files that it names in it. */
+/** Embeds the files that the kubeconfig refers to. */
 function* flattened({ clusters, users, ...rest }: Shown): Run<Shown> {
   const fill = function* (all: readonly Named<JsonObject>[], fields: readonly string[]): Run<Named<JsonObject>[]> {
     const filled: Named<JsonObject>[] = []

@@ -17,7 +17,7 @@ contexts:
 current-context: here
 `
 
-/** Runs lines one after the other on the same files; gives what the last one said, and the files. */
+/** Runs the commands in order on the same files. Returns the last command's output and the files. */
 function after(
   lines: readonly string[],
   files: Record<string, string> = { "/c": config },
@@ -46,7 +46,7 @@ const contextsIn = (text: string | undefined): unknown =>
   (readDocuments(text ?? "").documents[0]?.value as JsonObject | undefined)?.["contexts"]
 
 describe("kubectl config", () => {
-  test("shows contexts as a table, and those that are not there as errors", () => {
+  test("prints contexts as a table and reports missing ones as errors", () => {
     expect(after(["get-contexts"]).said).toBe(
       "CURRENT   NAME    CLUSTER   AUTHINFO   NAMESPACE\n*         here    one       u1         \n          there   two       u1         shop\n",
     )
@@ -56,7 +56,7 @@ describe("kubectl config", () => {
     expect(after(["get-clusters"]).said).toBe("NAME\none\ntwo\n")
   })
 
-  test("shows the whole, or what the context uses, without what is secret", () => {
+  test("prints the whole config or only the context's entries, with secrets redacted", () => {
     expect(after(["view --minify --context there"]).said).toBe(
       "apiVersion: v1\nclusters:\n- cluster:\n    insecure-skip-tls-verify: true\n    server: https://two\n  name: two\ncontexts:\n- context:\n    cluster: two\n    namespace: shop\n    user: u1\n  name: there\ncurrent-context: there\nkind: Config\nusers:\n- name: u1\n  user:\n    token: REDACTED\n",
     )
@@ -93,11 +93,11 @@ describe("kubectl config", () => {
     ],
     ["set foo.bar x", "error: unable to parse foo.bar after [] at api.Config\n"],
     ["unset contexts.nosuch.namespace", "error: current map key `nosuch` is invalid\n"],
-  ])("%s says what the real one says", (line, said) => {
+  ])("%s prints the same output as the real kubectl", (line, said) => {
     expect(after([line]).said).toBe(said)
   })
 
-  test("changes the file in the form that the real one writes", () => {
+  test("writes the file in the same format as the real kubectl", () => {
     const { files } = after([
       "set-context new --cluster=one",
       "rename-context new newer",
@@ -112,7 +112,7 @@ describe("kubectl config", () => {
     )
   })
 
-  test("changes an entry in the file that it comes from, and adds to the first that is there", () => {
+  test("changes an entry in the file that defines it, and adds new entries to the first existing file", () => {
     const other = "contexts:\n- {name: far, context: {cluster: x}}\n"
     const { files } = after(
       ["set-context far --user=u1", "set-context new"],

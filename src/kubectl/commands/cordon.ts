@@ -6,10 +6,10 @@ import { allSubjects, patchSubject, strategic, type Subject } from "../each.ts"
 import { listedText, misuse } from "../../command-kit/errors.ts"
 import { dryRunOf, report } from "../output.ts"
 
-/** `kubectl cordon`: no new Pods on a node. */
+/** `kubectl cordon`: marks a node as unschedulable. */
 export const cordon: Command = commandOf("cordon", true)
 
-/** `kubectl uncordon`: lets Pods onto a node again. */
+/** `kubectl uncordon`: marks a node as schedulable again. */
 export const uncordon: Command = commandOf("uncordon", false)
 
 function commandOf(name: string, unschedulable: boolean): Command {
@@ -34,7 +34,7 @@ export function* nodesOf(call: Call, usage: string): Run<readonly Subject[]> {
   )
 }
 
-/** Marks nodes as such that take no Pods, or that take them again. What goes wrong with one is said, and the rest goes on. */
+/** Sets or clears `spec.unschedulable` on nodes. Prints the error for a node that fails and continues with the rest. */
 export function* mark(call: Call, nodes: readonly Subject[], unschedulable: boolean): Run<void> {
   const word = `${unschedulable ? "" : "un"}cordon`
   for (const node of nodes) {

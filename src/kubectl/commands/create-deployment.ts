@@ -56,7 +56,10 @@ function* containersOf(images: readonly string[], command: readonly string[]): R
   return containers
 }
 
-/** The last part of an image without tag and digest. What no name may have becomes a dash, and then others may collide with it: so it gets a suffix. */
+/**
+ * The last path segment of an image, without tag and digest. Invalid characters become dashes; that can cause
+ * collisions, so such a name gets a random suffix.
+ */
 function* containerName(image: string): Run<string> {
   const name = ((image.split("/").at(-1) ?? "").split(":")[0] as string).split("@")[0] as string
   if (!/[_.]/.test(name)) return name

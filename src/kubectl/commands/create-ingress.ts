@@ -38,7 +38,7 @@ export const createIngress: Command = {
   },
 }
 
-/** host, path, service, port, "tls", secret */
+/** Matches host, path, service, port, "tls" and secret. */
 const rulePattern = /^([\w*\-.]*)(\/.*)=([\w-]+):([\w-]+)(,(tls)=?([\w-]+)?)?/
 
 function settingsOf({ flags }: Call): {
@@ -85,7 +85,7 @@ function pathOf(rule: string): JsonObject {
   return { path: prefix ? path.slice(0, -1) : path, pathType: prefix ? "Prefix" : "Exact", backend: backendOf(service) }
 }
 
-/** Hosts by the secret that holds their certificate; each host counts once. */
+/** Groups hosts by the Secret that holds their certificate. Each host appears once. */
 function tlsOf(rules: readonly string[]): readonly JsonObject[] {
   const hosts = new Map<string, string[]>()
   const seen = new Set<string>()

@@ -95,7 +95,7 @@ function* fromCronJob(call: Call, name: string, from: string): Run<JsonObject> {
   }
 }
 
-/** A template's metadata stands there even where it is empty. */
+/** Ensures that the template has a `metadata` field, even an empty one. */
 const typedTemplate = (spec: JsonObject): JsonObject => ({
   ...spec,
   template: { metadata: {}, ...(spec["template"] as JsonObject) },

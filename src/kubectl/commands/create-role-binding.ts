@@ -48,7 +48,7 @@ const bindingOf = (kind: string, metadata: JsonObject, { flags }: Call, roleRef:
   }
 }
 
-/** Those who are bound, as a binding lists them. */
+/** Builds the `subjects` of a binding. */
 function subjectsOf(
   users: readonly string[],
   groups: readonly string[],

@@ -29,7 +29,7 @@ export const createRole: Command = {
   },
 }
 
-/** `kubectl create clusterrole NAME`: the same everywhere, and for paths that are no resources. */
+/** `kubectl create clusterrole NAME`: like `create role`, but cluster-wide and with non-resource URLs. */
 export const createClusterRole: Command = {
   name: "create clusterrole",
   flags: [
@@ -70,7 +70,7 @@ export const createClusterRole: Command = {
   },
 }
 
-/** `*` takes all others in. */
+/** `*` replaces all other verbs. */
 function verbsOf({ flags }: Call): readonly string[] {
   const verbs = flags.list("verb")
   return verbs.includes("*") ? ["*"] : [...new Set(verbs)]
@@ -110,7 +110,7 @@ function checkUrls(verbs: readonly string[], urls: readonly string[]): void {
   }
 }
 
-/** Verbs that only some resources have, which need not be served. */
+/** Verbs that apply only to certain resources. The server does not have to serve those resources. */
 const special: Readonly<Record<string, readonly string[]>> = {
   use: ["podsecuritypolicies.policy", "podsecuritypolicies.extensions"],
   bind: ["roles.rbac.authorization.k8s.io", "clusterroles.rbac.authorization.k8s.io"],
@@ -147,7 +147,7 @@ interface Wanted {
   readonly subresource: string | undefined
 }
 
-/** "deployments.apps/scale" taken apart; a lone `*` stands for all. */
+/** Parses resources such as "deployments.apps/scale". A plain `*` replaces all others. */
 function wantedResources({ flags }: Call): readonly Wanted[] {
   const all = flags.list("resource").map((text): Wanted => {
     const slash = text.indexOf("/")

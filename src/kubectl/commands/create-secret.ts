@@ -24,7 +24,7 @@ export const createGenericSecret: Command = secretCommand(
   },
 )
 
-/** `kubectl create secret docker-registry NAME`: how a registry is to be logged in to. */
+/** `kubectl create secret docker-registry NAME`: stores the credentials for an image registry. */
 export const createDockerRegistrySecret: Command = secretCommand(
   "docker-registry",
   [
@@ -68,7 +68,10 @@ export const createDockerRegistrySecret: Command = secretCommand(
   },
 )
 
-/** `kubectl create secret tls NAME`: a certificate and its key. That they are a pair is not checked here, only that both are PEM. */
+/**
+ * `kubectl create secret tls NAME`: stores a certificate and its key. Checks only that both are PEM, not that they
+ * match.
+ */
 export const createTlsSecret: Command = secretCommand(
   "tls",
   [
@@ -91,7 +94,7 @@ export const createTlsSecret: Command = secretCommand(
   },
 )
 
-/** A command that fills a Secret and says its type. */
+/** Builds a `create secret` command. `fill` adds the data and returns the Secret's type. */
 function secretCommand(word: string, flags: readonly Flag[], fill: (call: Call, add: Add) => Run<string>): Command {
   return {
     name: `create secret ${word}`,

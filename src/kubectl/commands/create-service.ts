@@ -8,7 +8,7 @@ import { createMade, filled, generatorFlags, metadataFor, oneName, requireFlags 
 
 const tcp: Flag = { name: "tcp", type: "list" }
 
-/** `kubectl create service clusterip NAME --tcp=80:8080`; `--clusterip=None` makes one without an address. */
+/** `kubectl create service clusterip NAME --tcp=80:8080`; `--clusterip=None` creates a headless Service. */
 export const createClusterIpService: Command = serviceCommand("clusterip", "ClusterIP", [
   tcp,
   { name: "clusterip", type: "text" },
@@ -23,7 +23,7 @@ export const createNodePortService: Command = serviceCommand("nodeport", "NodePo
 /** `kubectl create service loadbalancer NAME --tcp=80:8080`. */
 export const createLoadBalancerService: Command = serviceCommand("loadbalancer", "LoadBalancer", [tcp])
 
-/** `kubectl create service externalname NAME --external-name=…`: another name for a host. */
+/** `kubectl create service externalname NAME --external-name=…`: creates a DNS alias for a host. */
 export const createExternalNameService: Command = serviceCommand("externalname", "ExternalName", [
   tcp,
   { name: "external-name", type: "text" },
@@ -86,7 +86,7 @@ function portsOf(pair: string): JsonObject {
   return { port, targetPort: Number(second) }
 }
 
-/** Upstream: k8s.io/utils/net.ParsePort, whose words are Go's. */
+/** Upstream: k8s.io/utils/net.ParsePort, which returns Go's strconv errors. */
 function parsePort(text: string): number {
   const failed = (why: string): Error => refuse(`strconv.ParseUint: parsing ${goQuote(text)}: ${why}`)
   if (!/^\d+$/.test(text)) throw failed("invalid syntax")

@@ -11,7 +11,7 @@ import { printed, printerOf } from "../printers.ts"
 /** Kinds that a token may be bound to, with their API versions. */
 const bindable: Readonly<Record<string, string>> = { Node: "v1", Pod: "v1", Secret: "v1" }
 
-/** `kubectl create token SERVICE_ACCOUNT`: asks the server for a token of an account and prints it. */
+/** `kubectl create token SERVICE_ACCOUNT`: requests a ServiceAccount token and prints it. */
 export const createToken: Command = {
   name: "create token",
   flags: [

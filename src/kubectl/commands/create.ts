@@ -8,7 +8,7 @@ import { readManifests, tell, type Manifest } from "../manifests.ts"
 import { dryRunOf, report } from "../output.ts"
 import { fieldValidation, validateFlag } from "../validation.ts"
 
-/** `kubectl create -f`: makes what a text says; what is there already is refused. */
+/** `kubectl create -f`: creates the objects in manifests. An object that already exists is an error. */
 export const create: Command = {
   name: "create",
   flags: [...filenameFlags, selectorFlag, outputFlag, dryRunFlag, validateFlag, { name: "save-config", type: "bool" }],
@@ -47,7 +47,7 @@ function* createOne(
   const answer = yield* call.client.create(collectionPath(kind, namespace) + query, body)
   if (!answer.ok) return withSource(answer.trouble, "creating", source)
   const created = answer.body as JsonObject
-  // A Binding is answered with a Status, and kubectl names what it got.
+  // Creating a Binding returns a Status, and kubectl prints the kind of the response.
   yield* report(call, created["kind"] === "Status" ? { group: "", kind: "Status" } : kind, created, "created")
   return undefined
 }

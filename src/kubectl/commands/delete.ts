@@ -8,7 +8,7 @@ import { dryRunOf } from "../output.ts"
 import { propagationOf, remove, waitForRemoval, type Doomed, type Removal } from "../removal.ts"
 import { chosen, selects, type Target } from "../targets.ts"
 
-/** `kubectl delete`: by name, by selector, or what a text names; waits until the objects are gone. */
+/** `kubectl delete`: deletes objects by name, selector or manifest, and waits until they are gone. */
 export const deleteCommand: Command = {
   name: "delete",
   flags: [
@@ -64,7 +64,7 @@ function settingsOf(call: Call): Settings {
   if (flags.bool("all") && (flags.text("selector") !== "" || flags.text("field-selector") !== ""))
     throw refuse("setting 'all' parameter but found a non empty selector. ")
   if (force && said > 0) throw refuse("--force and --grace-period greater than 0 cannot be specified together")
-  // A period of zero without --force becomes one second, so that nobody loses data by accident.
+  // A grace period of zero without --force becomes one second, to prevent accidental data loss.
   const gracePeriod = flags.bool("now") || (said === 0 && !force) ? 1 : force && said < 0 ? 0 : said
   const warning =
     force && gracePeriod === 0

@@ -14,7 +14,10 @@ import { readManifests } from "../manifests.ts"
 import { describeStyle, tabulate } from "../../command-kit/tabwriter.ts"
 import { kindsNamed, named, selectorQuery, type Target } from "../targets.ts"
 
-/** `kubectl describe`: what an object says, what goes with it, its Events, and what of it is not simulated. */
+/**
+ * `kubectl describe`: prints an object's details, related objects and Events, and lists its fields that are not
+ * simulated.
+ */
 export const describe: Command = {
   name: "describe",
   flags: [
@@ -48,7 +51,7 @@ export const describe: Command = {
 interface Subject {
   readonly kind: ResourceType
   readonly object: ApiObject
-  /** Found because its name begins with what was asked for. */
+  /** Whether the requested name matched only a prefix of the object's name. */
   readonly alike?: boolean
 }
 
@@ -74,7 +77,7 @@ function* allOf(call: Call, kind: ResourceType): Run<readonly Subject[]> {
   return items.map((item) => ({ kind, object: { ...item, apiVersion: kind.apiVersion, kind: kind.kind } }))
 }
 
-/** A name that no object has may be the beginning of several. */
+/** Gets objects by name. A name that matches no object exactly is treated as a prefix. */
 function* byName(call: Call, targets: readonly Target[], before: readonly Trouble[]): Run<Found> {
   const subjects: Subject[] = []
   const troubles = [...before]
@@ -110,7 +113,7 @@ function standIns({ spec, status }: Pod): readonly NotSimulated[] {
   })
 }
 
-/** The real kubectl has nothing to say here: only where something of the object is kept and shown, and not acted on. */
+/** Lists the parts of an object that are stored but have no effect. The real kubectl has no such section. */
 function notSimulatedLines(kind: ResourceType, object: ApiObject): readonly string[] {
   const known = builtIn(kind)
   const found = [

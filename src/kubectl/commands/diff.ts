@@ -12,7 +12,10 @@ import { readManifests, type Manifest } from "../manifests.ts"
 import { applyManagerOf, isServerSide, sendApply, serverSideFlags } from "../server-side-apply.ts"
 import { byText } from "../../api/go-json.ts"
 
-/** `kubectl diff -f`: what apply would change. Ends with exit code 1 where it would change something, with a higher one where it can't tell. */
+/**
+ * `kubectl diff -f`: shows what apply would change. Exits with 1 if there are differences, and with a higher code on
+ * errors.
+ */
 export const diff: Command = {
   name: "diff",
   flags: [
@@ -30,7 +33,7 @@ export const diff: Command = {
   },
 }
 
-/** Exit code 1 says that something differs. */
+/** The exit code for errors, because 1 means that there are differences. */
 const unknown = 2
 
 function* differences(call: Call): Run<string> {
@@ -94,10 +97,13 @@ function* create(call: Call, { kind, namespace, object }: Manifest): Run<JsonObj
   return made.body as JsonObject
 }
 
-/** Tried again as often where somebody writes meanwhile. */
+/** The maximum number of attempts when the patch conflicts with a concurrent write. */
 const attemptsMax = 4
 
-/** What apply would make of it, with the revision that was read: the two must be of one moment. */
+/**
+ * Dry-runs the apply patch with the resourceVersion that was read, so that both sides of the diff are based on the same
+ * version.
+ */
 function* merge(call: Call, manifest: Manifest, live: JsonObject): Run<JsonObject> {
   const { kind, namespace, name, object, source } = manifest
   let current = live

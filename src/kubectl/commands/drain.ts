@@ -14,7 +14,10 @@ import { isLongGone, removePods } from "../eviction.ts"
 import { dryRunOf, report } from "../output.ts"
 import { mark, nodesOf } from "./cordon.ts"
 
-/** `kubectl drain`: no new Pods on a node, and those on it leave. Its Pods are chosen once, and it ends when they are gone. */
+/**
+ * `kubectl drain`: cordons a node and evicts its Pods. The Pods are listed once, and the command ends when they are
+ * gone.
+ */
 export const drain: Command = {
   name: "drain",
   flags: [
@@ -54,7 +57,7 @@ export const drain: Command = {
   },
 }
 
-/** Several errors in one, as upstream's aggregates say themselves. */
+/** Joins errors in the format of upstream's aggregate errors. */
 const together = (errors: readonly string[]): string =>
   errors.length === 1 ? (errors[0] ?? "") : `[${[...new Set(errors)].join(", ")}]`
 
@@ -80,7 +83,7 @@ function* drainOne(call: Call, node: Subject): Run<readonly string[]> {
   return why
 }
 
-/** What is to become of a Pod: it goes (with a warning, if there is one), it stays, or it is in the way of all. */
+/** The drain decision for a Pod: remove it or skip it, with an optional warning, or fail the node's drain. */
 type Fate =
   | { readonly type: "goes" | "stays"; readonly warning?: string }
   | { readonly type: "error"; readonly why: string }
@@ -116,7 +119,7 @@ function* chosenPods(call: Call, node: string): Run<Chosen> {
   }
 }
 
-/** Upstream: the filters of kubectl's drain helper, of whose warnings the last counts. */
+/** Upstream: the filters of kubectl's drain helper. Only the last filter's warning is kept. */
 function* fateOf(call: Call, pod: Pod, now: number): Run<Fate> {
   const { flags } = call
   if (isLongGone(pod, flags.whole("skip-wait-for-delete-timeout", 0), now)) return { type: "stays" }

@@ -14,7 +14,10 @@ const kubectl = (to: ApiWorld, argv: readonly string[], edit?: (text: string) =>
 describe("kubectl edit", () => {
   const settings = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "settings" }, data: { colour: "red" } }
 
-  /** What is said where the first text is changed so, and later ones are left as they are; and all texts that were opened. */
+  /**
+   * Applies `change` in the first editor session and nothing in later ones. Returns the output and the text of each
+   * session.
+   */
   function edited(
     change: (text: string) => string,
   ): Said & { readonly texts: readonly string[]; readonly data: unknown } {
@@ -26,7 +29,7 @@ describe("kubectl edit", () => {
     return { ...said, texts, data }
   }
 
-  test("sends what was changed", () => {
+  test("sends the changes", () => {
     const { stdout, stderr, data, texts } = edited((text) => text.replace("colour: red", "colour: blue"))
     expect({ stdout, stderr, data }).toEqual({
       stdout: "configmap/settings edited\n",
@@ -36,7 +39,7 @@ describe("kubectl edit", () => {
     expect(texts[0]).toMatch(/^# Please edit the object below/)
   })
 
-  test("leaves alone what was not, and an empty text", () => {
+  test("cancels the edit if the file is unchanged or empty", () => {
     expect(edited((text) => text)).toMatchObject({ stdout: "", stderr: "Edit cancelled, no changes made.\n", exit: 0 })
     expect(edited(() => "# nothing\n")).toMatchObject({
       stdout: "",
@@ -45,7 +48,7 @@ describe("kubectl edit", () => {
     })
   })
 
-  test("opens a text again that is not valid, with the reason on top", () => {
+  test("reopens an invalid file with the error at the top", () => {
     const { stderr, exit, texts } = edited((text) => text.replace("colour: red", "two words!: [1"))
     expect(texts[1]).toContain(
       '# configmaps "settings" was not valid:\n# * <nil>: Invalid value: "The edited file failed validation": yaml: ',
@@ -55,7 +58,7 @@ describe("kubectl edit", () => {
     expect(exit).toBe(1)
   })
 
-  test("refuses another name", () => {
+  test("rejects a changed name", () => {
     expect(edited((text) => text.replace("name: settings", "name: other"))).toMatchObject({
       exit: 1,
       stderr: "error: At least one of apiVersion, kind and name was changed\n",
@@ -89,7 +92,7 @@ describe("kubectl drain", () => {
     expect(exit).toBe(0)
   })
 
-  test("leaves a node where a Pod is nobody's, unless it is forced", () => {
+  test("fails on a Pod without a controller unless --force is given", () => {
     const { stdout, stderr, exit } = kubectl(machine(), ["drain", "node-1"])
     expect(stdout).toBe("node/node-1 cordoned\n")
     expect(stderr.split("\n").at(-2)).toBe(
@@ -99,7 +102,7 @@ describe("kubectl drain", () => {
   })
 })
 
-test("kubectl apply --force makes anew what can't be changed", () => {
+test("kubectl apply --force re-creates an object whose immutable field changed", () => {
   const to = world()
   const apply = (type: string, ...flags: readonly string[]): Said => {
     const text = JSON.stringify({ apiVersion: "v1", kind: "Secret", metadata: { name: "key" }, type })
@@ -115,7 +118,7 @@ test("kubectl apply --force makes anew what can't be changed", () => {
   expect(to.ask("GET", "/api/v1/namespaces/default/secrets/key").body).toMatchObject({ type: "two" })
 })
 
-test("kubectl describe tells the Events of one object, and of several only where it is asked to", () => {
+test("kubectl describe shows Events for one object, and for several only with --show-events", () => {
   const to = world()
   const make = (name: string): unknown =>
     to.ask("POST", "/api/v1/namespaces/default/configmaps", { apiVersion: "v1", kind: "ConfigMap", metadata: { name } })

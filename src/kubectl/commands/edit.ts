@@ -16,7 +16,7 @@ const header = `# Please edit the object below. Lines beginning with a '#' will 
 
 const formats: readonly string[] = ["json", "kyaml", "yaml"]
 
-/** `kubectl edit`: opens objects in an editor and sends what was changed there. */
+/** `kubectl edit`: opens objects in an editor and sends the changes. */
 export const edit: Command = {
   name: "edit",
   flags: [

@@ -12,7 +12,7 @@ import { kindOf } from "../targets.ts"
 
 const types = ["Normal", "Warning"]
 
-/** `kubectl events`: what was reported, the oldest first; of one object with `--for`. */
+/** `kubectl events`: lists Events, oldest first. `--for` limits them to one object. */
 export const events: Command = {
   name: "events",
   flags: [
@@ -65,7 +65,7 @@ function* selection(call: Call): Run<{ readonly fieldSelector?: string }> {
   }
 }
 
-/** When it was seen last. */
+/** The time when an Event was last observed. */
 const seenAt = ({ series, lastTimestamp, eventTime }: Event): number =>
   parseInstant(series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? "") ?? 0
 

@@ -10,7 +10,7 @@ const pod = (name: string, containers: readonly object[], more: object = {}): st
   })
 const box = { name: "box", image: "busybox:1.37", command: ["sleep", "100000"] }
 
-it("runs commands in containers, ends as they do, and says why one can't be run", () => {
+it("runs commands in containers, returns their exit codes, and reports why a command cannot run", () => {
   const laptop = new Laptop()
   const done = pod("done", [{ name: "main", image: "busybox", command: ["true"] }], { restartPolicy: "Never" })
   laptop.ask(
@@ -123,7 +123,7 @@ it("runs commands in containers, ends as they do, and says why one can't be run"
   `)
 })
 
-it("joins a shell with what is typed, line by line, until it exits or its input ends", () => {
+it("forwards typed lines to a shell until it exits or its input ends", () => {
   const laptop = new Laptop()
   laptop.ask(
     "kubectl apply -f -",
@@ -162,7 +162,7 @@ it("joins a shell with what is typed, line by line, until it exits or its input 
   expect(laptop.said(other)).toBe("one\n[0]")
 })
 
-it("sends Ctrl-C on to the container's terminal, whose shell goes on", () => {
+it("forwards Ctrl-C to the container's terminal, and the shell keeps running", () => {
   const laptop = new Laptop()
   laptop.ask(
     "kubectl apply -f -",
@@ -191,7 +191,7 @@ it("sends Ctrl-C on to the container's terminal, whose shell goes on", () => {
   const other = enter("kubectl exec -ti web -- sleep 1000")
   interrupt(other)
   expect(laptop.said(other)).toBe("command terminated with exit code 130\n[130]")
-  // Who does not answer does not hold the terminal.
+  // An unresponsive kubelet does not block the terminal.
   const silent = enter("kubectl exec -ti web -- sh")
   laptop.machine("node-1", { type: "process/hang", process: "kubelet" })
   interrupt(silent)
@@ -199,7 +199,7 @@ it("sends Ctrl-C on to the container's terminal, whose shell goes on", () => {
   expect(laptop.said(silent)).toBe("/ # [130]")
 })
 
-it("gives a command what is piped to it", () => {
+it("passes piped input to the command", () => {
   const laptop = new Laptop()
   laptop.ask("kubectl apply -f -", 15, pod("two", [box]))
   expect(laptop.ask("kubectl exec -i two -- wc -l", 3, "a\nb\nc\n")).toBe("3\n[0]")
@@ -209,7 +209,7 @@ it("gives a command what is piped to it", () => {
   expect(laptop.ask("kubectl exec -i two -- sh -c 'cat > /tmp/f; wc -c < /tmp/f'", 3, "hello\n")).toBe("6\n[0]")
 })
 
-it("ends with Ctrl-C, with its container, and where the kubelet is not there says so", () => {
+it("ends on Ctrl-C or when the container is killed, and reports an unreachable kubelet", () => {
   const laptop = new Laptop()
   laptop.ask("kubectl apply -f -", 15, pod("two", [box]))
   const [cut, killed] = [laptop.enter("kubectl exec two -- sleep 1000"), laptop.enter("kubectl exec two -- sleep 1000")]

@@ -4,7 +4,7 @@ import { CommandError, misuse, refuse } from "../../command-kit/errors.ts"
 import { podMeant, podRunningTimeoutFlag } from "../pods/pods-of.ts"
 import { containerMeant, converse, hasTerminal, terminalFlags } from "../pods/session.ts"
 
-/** `kubectl exec`: runs a command in a container of a Pod, with -i joined to what is typed here. */
+/** `kubectl exec`: runs a command in a container of a Pod. With -i, also forwards standard input. */
 export const exec: Command = {
   name: "exec",
   flags: [{ name: "container", short: "c", type: "text" }, podRunningTimeoutFlag, ...terminalFlags],

@@ -11,7 +11,7 @@ import type { Schemas } from "../explain/field.ts"
 import { explanation } from "../explain/plaintext.ts"
 import { noSuchType } from "../targets.ts"
 
-/** `kubectl explain`: what a kind or a field of it is, by the server's own documents. */
+/** `kubectl explain`: documents a kind or one of its fields, using the server's OpenAPI documents. */
 export const explain: Command = {
   name: "explain",
   flags: [{ name: "api-version", type: "text" }, outputFlag, { name: "recursive", type: "bool" }],
@@ -47,7 +47,7 @@ export const explain: Command = {
   },
 }
 
-/** "pods.spec.containers": a type, and a path of fields; or "deployments.apps", a type with its group. */
+/** Parses a type with a field path ("pods.spec.containers") or a type with its group ("deployments.apps"). */
 function* meant(call: Call, words: string): Run<{ readonly type: ResourceType; readonly path: readonly string[] }> {
   const types = yield* call.discovery.types()
   const parts = words.split(".")
@@ -73,7 +73,7 @@ const typeAndGroup = (types: ServedTypes, words: string): ResourceType | undefin
     ({ plural, singular, group }) => group !== "" && [plural, singular].some((name) => words === `${name}.${group}`),
   )
 
-/** The document of the type's group, and the type's schema in it. */
+/** Fetches the OpenAPI document of the type's group and finds the type's schema in it. */
 function* documented(
   { client }: Call,
   { group, version, kind }: ResourceType,

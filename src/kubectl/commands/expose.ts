@@ -25,7 +25,7 @@ const texts: readonly Flag[] = [
   "field-manager",
 ].map((name) => ({ name, type: "text" }))
 
-/** `kubectl expose`: a Service for the Pods of an object. */
+/** `kubectl expose`: creates a Service for the Pods of an object. */
 export const expose: Command = {
   name: "expose",
   flags: [
@@ -38,7 +38,7 @@ export const expose: Command = {
     { name: "save-config", type: "bool" },
   ],
   *run(call) {
-    // Its selector is that of the Service, and chooses nothing.
+    // Here `--selector` sets the Service's selector. It does not select the objects to expose.
     yield* eachSubject({ ...call, flags: call.flags.without("selector") }, call.args, (subject) =>
       exposeOne(call, subject),
     )
@@ -69,7 +69,7 @@ function* exposeOne(call: Call, { kind, name, object }: Subject): Run<Trouble | 
   }
 }
 
-/** What can't be found out says that it could have been said. */
+/** Wraps an introspection error in a message that mentions `--selector`. */
 function introspected<T>(look: () => T): T {
   try {
     return look()
@@ -81,18 +81,18 @@ function introspected<T>(look: () => T): T {
   }
 }
 
-/** What a Service is made of. */
+/** The inputs for building a Service. */
 interface Exposure {
   readonly name: string
   readonly selector: Labels
   readonly labels: Labels
-  /** Ports as they are said. */
+  /** The ports to expose, not yet parsed. */
   readonly wanted: readonly string[]
-  /** Those that the object has, with their protocols. */
+  /** The object's own ports, with their protocols. */
   readonly known: ReadonlyMap<number, readonly string[]>
 }
 
-/** The Service of an exposure, as the flags want it. */
+/** Builds the Service from the inputs and the flags. */
 function serviceOf(call: Call, { name, selector, labels, wanted, known }: Exposure): JsonObject {
   const { flags } = call
   if (Object.keys(selector).length === 0) throw refuse("selector must be specified")
@@ -123,7 +123,7 @@ function serviceOf(call: Call, { name, selector, labels, wanted, known }: Exposu
   }
 }
 
-/** One port, or one for each protocol that it is reached by. */
+/** The Service ports for one port number: one per protocol. */
 function portsFor(
   text: string,
   name: string,

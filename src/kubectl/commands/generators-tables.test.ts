@@ -11,10 +11,10 @@ import { parseLiteral } from "../contents.ts"
 import { runAgainst, type Said } from "../drive.ts"
 import { variableOf } from "./run.ts"
 
-/** The columns of these tests' rows; each test has some of them. */
+/** The columns of the upstream test tables. Each test uses a subset. */
 type Value = Readonly<Record<string, unknown>>
 
-/** A command as it makes an object without sending it. */
+/** Runs a command as a client dry run with JSON output. */
 function run(argv: readonly string[], objects: readonly object[] = []): Said {
   const dash = argv.indexOf("--")
   const words = dash < 0 ? [argv, []] : [argv.slice(0, dash), argv.slice(dash)]
@@ -32,7 +32,7 @@ const flagsOf = (name: string, values: unknown): readonly string[] =>
 const pick = (value: Value, names: Readonly<Record<string, string>>): readonly string[] =>
   Object.entries(names).flatMap(([name, column]) => flag(name, value[column]))
 
-/** What says nothing is not compared: the tables have what Go's types leave out, a command has what they print. */
+/** Drops namespaces, nulls and empty objects before comparing. The tables omit empty fields that the commands print. */
 function bare(value: Json): Json {
   if (Array.isArray(value)) return value.map((item: Json) => bare(item))
   if (!isObject(value)) return value
@@ -44,7 +44,7 @@ function bare(value: Json): Json {
   )
 }
 
-/** What a command makes is what the table expects, or it is refused. */
+/** Checks that a command printed the expected object, or failed with the expected error. */
 function makes({ stdout, stderr }: Said, expected: unknown, error: unknown): void {
   if (error !== undefined && error !== "" && error !== false) {
     expect(stdout).toBe("")
@@ -104,7 +104,7 @@ function exposed(protocols: unknown): object {
 const texts = (value: Value): Value =>
   Object.fromEntries(Object.entries(value).map(([key, item]) => [key, typeof item === "number" ? String(item) : item]))
 
-/** Such a Service exposed once more, with parameters by the names of flags. */
+/** Exposes such a Service and checks the result. `params` is keyed by flag name. */
 function exposes(params: Value, expected: unknown, error: unknown): void {
   const flags = [
     "port",
@@ -314,7 +314,7 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
   },
 }
 
-/** What only Go's own types have, and what belongs to commands that are not here. */
+/** Upstream tests of Go-specific types, or of commands that are not implemented. */
 const elsewhere = /AddSpecialVerb|TypeStability|TestEncode|LookupContainerPort/
 
 const failingFile = new URL("generators-failing.txt", import.meta.url)
@@ -336,13 +336,13 @@ describeTable("kubectl-generators", (cases) => {
       }
     })
   }
-  describe("afterwards", () => {
+  describe("known failures", () => {
     test("the list of failing cases only shrinks", () => {
       if (process.env["ORRERY_FORGET"]) writeFileSync(failingFile, wrong.map((id) => `${id}\n`).join(""))
       else
         expect(
           [...failing].filter((id) => !wrong.includes(id)),
-          "on the list, but right by now: take them off with ORRERY_FORGET=1",
+          "listed as failing but now passing: remove them with ORRERY_FORGET=1",
         ).toEqual([])
     })
   })

@@ -12,7 +12,7 @@ import { listOf, shownName } from "../output.ts"
 import { formatsOfGet, printed, printerOf } from "../printers.ts"
 import { sortedBy } from "../print/sort.ts"
 
-/** `kubectl get`: objects as tables, or as `-o` asks. */
+/** `kubectl get`: prints objects as tables, or in the format given by `-o`. */
 export const get: Command = {
   name: "get",
   flags: [
@@ -71,7 +71,7 @@ function* show(call: Call, { groups, single }: Found): Run<void> {
   yield* printed(printer(single ? (shown[0] as Json) : listOf(shown)))
 }
 
-/** Group and kind by what the object says of itself. */
+/** The group and kind from the object's own `apiVersion` and `kind`. */
 const kindIn = ({ apiVersion, kind }: ApiObject): GroupKind => ({ group: parseApiVersion(apiVersion).group, kind })
 
 function inOrder({ flags }: Call, all: readonly ApiObject[]): readonly ApiObject[] {

@@ -73,7 +73,7 @@ import { version } from "./version.ts"
 import { wait } from "./wait.ts"
 import { certificateApprove, certificateDeny } from "./certificate.ts"
 
-/** Every command, in the order in which kubectl knows them; those of more words before those of fewer. */
+/** All commands, in kubectl's order. Subcommands come before their parent command. */
 export const commands: readonly Command[] = [
   createClusterIpService,
   createClusterRole,

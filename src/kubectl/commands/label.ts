@@ -9,7 +9,7 @@ import { dryRunOf, report } from "../output.ts"
 import { readPairs, type Pairs } from "../pairs.ts"
 import { checkVersion, listEntries, metadataFlags, refuseNothing, metadataPatch, updated, withMap } from "./annotate.ts"
 
-/** `kubectl label`: sets, changes and takes away labels. */
+/** `kubectl label`: adds, changes and removes labels. */
 export const label: Command = {
   name: "label",
   flags: metadataFlags,

@@ -15,7 +15,7 @@ const pod = (name: string, containers: readonly object[], more: object = {}): st
   })
 const says = (name: string, script: string): object => ({ name, image: "busybox:1.37", command: ["sh", "-c", script] })
 
-it("prints logs of Pods and workloads, and says which of several it took", () => {
+it("prints the logs of Pods and workloads, and reports which Pod or container it chose", () => {
   const laptop = new Laptop()
   laptop.ask(
     "kubectl apply -f -",
@@ -92,7 +92,7 @@ it("prints logs of Pods and workloads, and says which of several it took", () =>
   `)
 })
 
-it("follows a container to its end, over none of its restarts, and Ctrl-C leaves nothing behind", () => {
+it("follows a container until it exits, not across restarts, and Ctrl-C closes the stream", () => {
   const laptop = new Laptop()
   laptop.ask(
     "kubectl apply -f -",
@@ -147,13 +147,13 @@ it("follows several containers at once, until all have ended", () => {
     lines.findLastIndex((line) => line.startsWith("a")),
   )
   expect(laptop.said(cut)).toMatch(/^([ab]\d\n)+\[130\]$/)
-  // One that can't be read ends them all.
+  // If one log cannot be read, the whole command fails.
   expect(laptop.ask("kubectl logs -f -l 'app in (a,b)' --container=none --pod-running-timeout=2s", 20)).toMatch(
     /\[1\]$/,
   )
 })
 
-it("of a machine that has crashed ends with a real dial's time-out; one that follows it, when the connection is given up", () => {
+it("after a machine crash, a new request times out on dial and a followed log ends when the connection is dropped", () => {
   const laptop = new Laptop()
   laptop.ask("kubectl apply -f -", 8, pod("count", [says("main", "echo started; sleep 1000")]))
   const followed = laptop.enter("kubectl logs -f count")
@@ -170,7 +170,7 @@ it("of a machine that has crashed ends with a real dial's time-out; one that fol
   expect(laptop.said(followed)).toBe("started\n[0]")
 })
 
-/** What the real kubectl 1.36.3 printed before a server that answered so. */
+/** The output of the real kubectl 1.36.3 against a server with the responses below. */
 const recorded: readonly (readonly [command: string, said: string, exit: number])[] = [
   [
     "logs web",
@@ -259,7 +259,7 @@ it.each(recorded)("kubectl %s", (command, said, exit) => {
   expect([stdout + stderr, code]).toEqual([said, exit])
 })
 
-it("says where several logs can't be followed, instead of nothing", () => {
+it("reports an error when it cannot follow several logs", () => {
   const { stdout, stderr, exit } = runAgainst(
     { argv: ["logs", "-f", "-l", "a=b", "--all-containers"] },
     answer,

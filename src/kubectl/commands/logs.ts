@@ -13,7 +13,7 @@ import { byLogging } from "../pods/order.ts"
 import { objectNamed, podRunningTimeout, podRunningTimeoutFlag, podsOf, podsWith } from "../pods/pods-of.ts"
 import { endOfStream, nextBefore, pause } from "../waiting.ts"
 
-/** `kubectl logs`: what the containers of a Pod, or of the Pods of a workload, have said and, with -f, go on to say. */
+/** `kubectl logs`: prints the container logs of a Pod or of a workload's Pods. With -f, streams new lines. */
 export const logs: Command = {
   name: "logs",
   flags: [
@@ -76,7 +76,7 @@ interface Source {
 
 const usage =
   "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command"
-/** With a selector there are many logs, and of each only the end is told. */
+/** The default for `--tail` with a selector, which can match many logs. */
 const selectorTail = 10
 
 function settingsOf(call: Call): Settings {
@@ -152,7 +152,7 @@ function* subjectOf(call: Call, { subject }: Settings): Run<Subject> {
     : { type: "workload", named: target, object }
 }
 
-/** Whose logs are to be read. Upstream: polymorphichelpers.LogsForObject. */
+/** The containers whose logs to read. Upstream: polymorphichelpers.LogsForObject. */
 function* sourcesOf(call: Call, settings: Settings, subject: Subject): Run<readonly Source[]> {
   const all = call.flags.bool("all-pods")
   const found =
@@ -186,7 +186,7 @@ function* usual(pod: Pod, quiet: boolean): Run<string> {
 
 const kind = { group: "", version: "v1", plural: "pods", namespaced: true } as const
 
-/** Queries are written in the order of their names. */
+/** Query parameters are sorted by name. */
 const pathOf = ({ query }: Settings, { pod, container }: Source): string =>
   objectPath(kind, pod.metadata.namespace ?? "", pod.metadata.name, "log") + queryText({ container, ...query })
 
@@ -197,10 +197,10 @@ function* read(call: Call, settings: Settings, source: Source): Run<void> {
   yield* print(`error: ${plainly(attempt.trouble)}\n`)
 }
 
-/** A log that is empty may come as no body at all. */
+/** An empty log may arrive as a response without a body. */
 const textOf = (body: Json): string => (typeof body === "string" ? body : "")
 
-/** Follows a log to its end. A container that has not started yet is asked again each second, for a while. */
+/** Follows a log to its end. If the container has not started, retries every second until the timeout. */
 function* follow(call: Call, settings: Settings, source: Source): Run<void> {
   const until = (yield* instantNow()) + settings.timeout
   for (;;) {
@@ -247,7 +247,7 @@ function* tell(call: Call, source: Source): Run<void> {
 const plainly = (trouble: Trouble): string =>
   trouble.type === "status" ? (trouble.status.message ?? "") : listedText(trouble)
 
-/** Each line with where it is from, where that is wanted. */
+/** Prefixes each line with its Pod and container, if `--prefix` or `--all-pods` is set. */
 function prefixed({ flags }: Call, { pod, container }: Source, text: string): string {
   if (!flags.bool("prefix") && !flags.bool("all-pods")) return text
   return text.replaceAll(/^(?=[^])/gm, `[pod/${pod.metadata.name}/${container}] `)

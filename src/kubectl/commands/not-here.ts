@@ -3,11 +3,12 @@ import type { Command } from "../command.ts"
 import { refuse, type CommandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
 
-// Commands that the real kubectl has and this one has not: they fail as the real ones do where those would, and else say that they are not here.
+// Commands of the real kubectl that are not simulated. They fail as the real ones would, or else report that they are
+// not simulated.
 
 const notHere = (what: string, instead: string): CommandError => refuse(`kubectl ${what} is not simulated: ${instead}`)
 
-/** A command of which there is no more than why it is not here. */
+/** A command that only reports that it is not simulated. */
 const absent = (name: string, instead: string, flags: readonly Flag[] = []): Command => ({
   name,
   flags,

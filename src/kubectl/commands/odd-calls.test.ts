@@ -4,7 +4,7 @@ import { Laptop } from "../../testing/laptop.ts"
 const laptop = new Laptop()
 laptop.ask("kubectl create deployment web --image=nginx:1.27; kubectl create cm a; kubectl create cm b", 10)
 
-/** What the real kubectl 1.36 says of such calls. */
+/** The expected output is that of the real kubectl 1.36. */
 test.each<readonly [call: string, said: string]>([
   [
     "create cm c --dry-run -o name",
@@ -80,7 +80,7 @@ test.each<readonly [call: string, said: string]>([
   ).toBe(said),
 )
 
-/** What only ours says: nothing seems to work that does not. */
+/** Output specific to this kubectl: an unsupported feature must never appear to work. */
 test.each<readonly [call: string, said: string]>([
   ["create clusterrole x --verb=get --resource=pods", "clusterrole.rbac.authorization.k8s.io/x created\n[0]"],
   ["apply -k . -f a.yaml", "error: only one of -f or -k can be specified\n[1]"],

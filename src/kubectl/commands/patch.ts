@@ -20,7 +20,7 @@ const types: ReadonlyMap<string, string> = new Map(
   Object.entries({ json: "application/json-patch+json", merge, strategic }),
 )
 
-/** `kubectl patch`: changes fields by a patch of one of the three kinds. */
+/** `kubectl patch`: updates fields with a strategic merge, JSON merge or JSON patch. */
 export const patch: Command = {
   name: "patch",
   flags: [
@@ -55,13 +55,13 @@ function* patchOf({ flags }: Call): Run<JsonObject | string> {
   const text = flags.given("patch") ? flags.text("patch") : yield* readFile(file)
   if (typeof text !== "string") throw refuse(`unable to read patch file: open ${file}: ${text.problem}`)
   const { documents, problem } = readDocuments(text)
-  // What begins like JSON is sent as it is: the server says what is wrong with it.
+  // Malformed text that starts like JSON is sent unchanged, so that the server reports the error.
   if (problem && text.trimStart().startsWith("{")) return text
   if (problem) throw refuse(`unable to parse ${goQuote(text)}: ${complaint(problem)}`)
   return (documents[0]?.value ?? {}) as JsonObject
 }
 
-/** A text that is no JSON gets the server's word on it. */
+/** Sends a patch that is not valid JSON, to get the server's error. */
 function* sendAsIs(
   call: Call,
   { kind, namespace, name }: Subject,
@@ -92,7 +92,10 @@ function* patchOne(call: Call, subject: Subject, body: JsonObject, type: string)
   return undefined
 }
 
-/** A server that does not take patches of that type is told of with the type that they are for: the usual one is not for custom resources. */
+/**
+ * Adds the patch type and the kind to an UnsupportedMediaType error. Custom resources do not support the default
+ * strategic merge patch.
+ */
 function unfit(trouble: Trouble, type: string, { apiVersion, kind }: Subject["kind"]): Trouble {
   if (trouble.type !== "status" || trouble.status.reason !== "UnsupportedMediaType") return trouble
   return {
@@ -101,7 +104,7 @@ function unfit(trouble: Trouble, type: string, { apiVersion, kind }: Subject["ki
   }
 }
 
-/** An object as a patch makes it, by what kubectl itself knows of its type; or why it can't. */
+/** Applies a patch locally, using kubectl's compiled-in schemas. Returns an error message if that fails. */
 function patchedHere({ kind, object }: Subject, body: JsonObject, type: string): JsonObject | string {
   const before = object as unknown as JsonObject
   const schema = builtIn(kind)?.schema ?? ""

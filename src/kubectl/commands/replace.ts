@@ -11,7 +11,7 @@ import { dryRunOf, report } from "../output.ts"
 import { propagationOf, remove, waitForRemoval } from "../removal.ts"
 import { fieldValidation, validateFlag } from "../validation.ts"
 
-/** `kubectl replace -f`: puts objects as they stand in a text; with `--force` it removes them first and makes them anew. */
+/** `kubectl replace -f`: replaces objects with their manifests. With `--force`, deletes and re-creates them. */
 export const replace: Command = {
   name: "replace",
   flags: [
@@ -51,7 +51,7 @@ export const replace: Command = {
   },
 }
 
-/** Those that are there; waits until they are gone. */
+/** Deletes the objects that exist and waits until they are gone. */
 function* removeAll(call: Call, manifests: readonly Manifest[]): Run<void> {
   const { flags } = call
   const said = flags.whole("grace-period", -1)
@@ -113,7 +113,7 @@ function* put(
   return undefined
 }
 
-/** Where a text says none, the one that is there now is overwritten, whatever it is. */
+/** The object's resourceVersion, or "". A manifest without one overwrites whichever version is live. */
 function versionOf({ metadata }: JsonObject): string {
   const { resourceVersion } = (metadata ?? {}) as { readonly resourceVersion?: unknown }
   return typeof resourceVersion === "string" ? resourceVersion : ""

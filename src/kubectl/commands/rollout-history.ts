@@ -9,7 +9,7 @@ import { describeStyle, tabulate } from "../../command-kit/tabwriter.ts"
 import { keepsRevisions, noVisitor, revisionsOf, type Revision } from "../revisions.ts"
 import { asTyped } from "../typed.ts"
 
-/** `kubectl rollout history`: the revisions of a workload, or the template of one. */
+/** `kubectl rollout history`: lists the revisions of a workload, or prints the template of one revision. */
 export const rolloutHistory: Command = {
   name: "rollout history",
   flags: [...filenameFlags, selectorFlag, outputFlag, { name: "revision", type: "whole" }],
@@ -44,7 +44,7 @@ function* history(call: Call, subject: Subject, wanted: number): Run<Trouble | u
   return undefined
 }
 
-/** With `-o` it shows the objects that keep the revisions. */
+/** With `-o`, prints the objects that store the revisions. */
 function* showKept(call: Call, revisions: readonly Revision[], wanted: number): Run<Trouble | undefined> {
   const shown = wanted === 0 ? revisions : revisions.filter(({ number }) => number === wanted)
   if (wanted !== 0 && shown.length === 0) return { type: "text", message: "unable to find the specified revision" }

@@ -11,7 +11,7 @@ import { refuse, type Trouble } from "../../command-kit/errors.ts"
 import { revisionAnnotation } from "../revisions.ts"
 import { follow } from "../waiting.ts"
 
-/** `kubectl rollout status`: says how far a rollout is, and again at each change until it is done. */
+/** `kubectl rollout status`: prints a rollout's progress on each change until it is complete. */
 export const rolloutStatus: Command = {
   name: "rollout status",
   flags: [
@@ -27,7 +27,7 @@ export const rolloutStatus: Command = {
   },
 }
 
-/** How far: in words, and whether that is all; or why it will not be. */
+/** A progress message and whether the rollout is complete, or an error. */
 type Progress = { readonly text: string; readonly done: boolean } | { readonly error: string }
 
 function* status(call: Call, subject: Subject): Run<Trouble | undefined> {

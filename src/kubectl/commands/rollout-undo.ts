@@ -18,7 +18,7 @@ import {
   type Revision,
 } from "../revisions.ts"
 
-/** `kubectl rollout undo`: brings back the template before the last, or that of a revision. */
+/** `kubectl rollout undo`: restores the template of the previous revision, or of a given one. */
 export const rolloutUndo: Command = {
   name: "rollout undo",
   flags: [
@@ -76,7 +76,7 @@ function* undo(call: Call, subject: Subject): Run<Trouble | undefined> {
   return undefined
 }
 
-/** What is applied next time would be merged with what was applied before. */
+/** A rollback does not update the last-applied annotation, so the next apply would merge against stale data. */
 function* warnOfApply({ kind, name, object }: Subject): Run<void> {
   if (object.metadata.annotations?.[lastAppliedAnnotation] === undefined) return
   yield* complain(
@@ -86,7 +86,7 @@ function* warnOfApply({ kind, name, object }: Subject): Run<void> {
 
 const say = (message: string): Trouble => ({ type: "text", message })
 
-/** The revision of that number, or without one the last but one; or why there is none. */
+/** The revision with the given number, or the previous one for 0. Returns an error message if there is none. */
 function chosen(revisions: readonly Revision[], wanted: number, { kind, name }: Subject): Revision | string {
   if (wanted !== 0)
     return revisions.find(({ number }) => number === wanted) ?? `unable to find specified revision ${wanted} in history`

@@ -8,7 +8,7 @@ import { eachSubjectOrNone, fieldManagerFlag, patchSubject, strategic, type Subj
 import { refuse, type Trouble } from "../../command-kit/errors.ts"
 import { report } from "../output.ts"
 
-/** `kubectl rollout restart`: changes a template's annotation, so that its Pods are made anew. */
+/** `kubectl rollout restart`: changes an annotation of the Pod template, so that the Pods are replaced. */
 export const rolloutRestart: Command = commandOf("restart", function* (call, subject) {
   const { kind, object } = subject
   if (kind.group !== "apps" || !["Deployment", "DaemonSet", "StatefulSet"].includes(kind.kind))
@@ -31,7 +31,7 @@ export const rolloutRestart: Command = commandOf("restart", function* (call, sub
   )
 })
 
-/** `kubectl rollout pause`: changes of the template wait. */
+/** `kubectl rollout pause`: stops template changes from being rolled out. */
 export const rolloutPause: Command = commandOf("pause", function* (call, subject) {
   if (!isDeployment(subject)) return cannot(subject, "pausing is not supported")
   return isPaused(subject)
@@ -39,7 +39,7 @@ export const rolloutPause: Command = commandOf("pause", function* (call, subject
     : yield* change(call, subject, { spec: { paused: true } }, "paused")
 })
 
-/** `kubectl rollout resume`: what waited goes on. */
+/** `kubectl rollout resume`: continues a paused rollout. */
 export const rolloutResume: Command = commandOf("resume", function* (call, subject) {
   if (!isDeployment(subject)) return cannot(subject, "resuming is not supported")
   return isPaused(subject)

@@ -13,7 +13,10 @@ import type { Target } from "../targets.ts"
 import { follow } from "../waiting.ts"
 import { attachTo } from "./attach.ts"
 
-/** What `kubectl run` with -i or --attach does with the Pod that it has made: it speaks with it, ends as it does, and with --rm takes it away. Upstream: RunOptions.Run. */
+/**
+ * `kubectl run` with -i or --attach: attaches to the new Pod, exits with its exit code, and with --rm deletes it.
+ * Upstream: RunOptions.Run.
+ */
 export function* runAttached(call: Call, made: ApiObject): Run<void> {
   const { name, namespace = "" } = made.metadata
   const target: Target = { kind: compiledIn("v1", "Pod"), namespace, name }
@@ -69,13 +72,13 @@ function* speakWith(call: Call, target: Target, made: ApiObject): Run<void> {
   )
 }
 
-/** What it has said before anybody was attached. */
+/** Prints what the container has logged so far, which attaching would miss. */
 export function* tellLog(call: Call, { kind, namespace, name }: Target, container?: string): Run<void> {
   const attempt = yield* call.client.attempt("GET", objectPath(kind, namespace, name, "log") + queryText({ container }))
   if (attempt.ok && typeof attempt.body === "string") yield* print(attempt.body)
 }
 
-/** The Pod as soon as it is as wanted. */
+/** Waits until the Pod meets a condition, and returns it. */
 export function* until(
   call: Call,
   target: Target,

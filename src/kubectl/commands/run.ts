@@ -27,7 +27,7 @@ const switches: readonly Flag[] = [
   "save-config",
 ].map((name) => ({ name, type: "bool" }))
 
-/** `kubectl run NAME --image=…`: one Pod, and with `--expose` a Service before it. */
+/** `kubectl run NAME --image=…`: creates a Pod, and with `--expose` a Service for it. */
 export const run: Command = {
   name: "run",
   flags: [
@@ -48,7 +48,7 @@ export const run: Command = {
     const [name = ""] = call.args
     const pod = overridden(call, podOf(call, name))
     const made = yield* sendMade(call, pod, { manager })
-    // What is said of the Pod comes last, whatever came of its Service.
+    // The Pod is reported last, even if creating its Service fails.
     const trouble = call.flags.bool("expose") ? yield* exposeRun(call, name) : undefined
     if (attaches(call)) yield* runAttached(call, made.object as unknown as ApiObject)
     else yield* tellMade(call, made)
@@ -69,11 +69,11 @@ function* exposeRun(call: Call, name: string): Run<CommandError | undefined> {
   }
 }
 
-/** A name and a tag or digest of an image. Upstream: distribution/reference. */
+/** Matches an image name with an optional tag and digest. Upstream: distribution/reference. */
 const imagePattern =
   /^(?:[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?(?:\.[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?)*(?::\d+)?\/)?[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*)*(?::\w[\w.-]{0,127})?(?:@[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,})?$/
 
-/** Whether it stays with the Pod that it makes. */
+/** Whether the command attaches to the Pod that it creates. */
 const attaches = ({ flags }: Call): boolean => flags.bool("attach", flags.bool("stdin"))
 
 function check(call: Call): void {
@@ -142,7 +142,7 @@ export function variableOf(text: string): JsonObject {
   return filled({ name, value: text.slice(equals + 1) })
 }
 
-/** Reaches the Pod by its labels. */
+/** The Service for `--expose`, which selects the Pod by its labels. */
 function serviceOf(call: Call, name: string): JsonObject {
   const port = portOf(call.flags.text("port"))
   const selector = inKeyOrder(call.flags.text("labels") === "" ? { run: name } : labelsFrom(call.flags.text("labels")))

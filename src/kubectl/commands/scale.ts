@@ -10,7 +10,7 @@ import { refuse, type Trouble } from "../../command-kit/errors.ts"
 import { dryRunOf, report } from "../output.ts"
 import { pause } from "../waiting.ts"
 
-/** `kubectl scale --replicas`: says how many Pods there are to be, through the scale subresource. */
+/** `kubectl scale --replicas`: sets the desired number of replicas through the scale subresource. */
 export const scale: Command = {
   name: "scale",
   flags: [
@@ -58,7 +58,7 @@ function* scaleOne(call: Call, subject: Subject, replicas: number): Run<Trouble 
   return undefined
 }
 
-/** Looks once a second whether there are as many as wanted. */
+/** Polls once a second until the desired number of replicas is reached. */
 function* untilScaled(call: Call, { kind, namespace, name }: Subject, replicas: number, timeout: Micros): Run<boolean> {
   const end = (yield* instantNow()) + timeout
   for (;;) {
@@ -76,7 +76,7 @@ function* untilScaled(call: Call, { kind, namespace, name }: Subject, replicas: 
   }
 }
 
-/** Writes only where all is as the caller believes. */
+/** Updates the scale only if the `--current-replicas` and `--resource-version` preconditions hold. */
 function* replaceScale(call: Call, { kind, namespace, name }: Subject, replicas: number): Run<Attempt> {
   const path = objectPath(kind, namespace, name, "scale")
   const known = yield* call.client.attempt("GET", path)

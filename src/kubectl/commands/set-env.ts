@@ -11,7 +11,7 @@ import { filled } from "../generate.ts"
 import { byText } from "../../api/go-json.ts"
 import { containerNames, fits, setEach, setFlags, setSubjects, withContainers, withPodSpec } from "../setting.ts"
 
-/** `kubectl set env`: sets, takes away and lists variables of containers. */
+/** `kubectl set env`: sets, removes and lists the environment variables of containers. */
 export const setEnv: Command = {
   name: "set env",
   flags: [
@@ -59,7 +59,10 @@ interface Changes {
   readonly removed: readonly string[]
 }
 
-/** Objects first, then variables: `NAME=value`, `NAME-`, or `-` for those on standard input. */
+/**
+ * Splits the arguments into resources and the variables after them: `NAME=value`, `NAME-`, or `-` to read standard
+ * input.
+ */
 function split(args: readonly string[]): { readonly resources: readonly string[]; readonly words: readonly string[] } {
   const isVariable = (word: string): boolean => word.includes("=") || word.endsWith("-")
   const first = args.findIndex(isVariable)
@@ -99,7 +102,7 @@ function changesOf({ stdin }: Call, words: readonly string[]): Changes {
 const variableOf = (text: string): JsonObject =>
   filled({ name: text.slice(0, text.indexOf("=")), value: text.slice(text.indexOf("=") + 1) })
 
-/** A variable for each key of what `--from` names. */
+/** One variable for each key of the ConfigMap or Secret that `--from` names. */
 function* imported(call: Call): Run<readonly JsonObject[]> {
   const from = call.flags.text("from")
   if (from === "") return []
@@ -170,7 +173,7 @@ function changed({ flags }: Call, subject: Subject, object: JsonObject, { set, r
 const variablesOf = ({ env }: JsonObject): readonly JsonObject[] =>
   Array.isArray(env) ? (env as readonly JsonObject[]) : []
 
-/** Those that are set take the place of all that had their names; what is taken away stays away, also where it is set. */
+/** A new variable replaces all existing ones of the same name. Removal wins if a variable is both set and removed. */
 function updatedVariables(
   before: readonly JsonObject[],
   set: readonly JsonObject[],

@@ -5,7 +5,7 @@ import { refuse } from "../../command-kit/errors.ts"
 import { readPairs } from "../pairs.ts"
 import { containerNames, setEach, setFlags, setSubjects, withContainers, withPodSpec } from "../setting.ts"
 
-/** `kubectl set image`: other images for containers of a Pod or a template; `*` means all of them. */
+/** `kubectl set image`: changes the container images of a Pod or Pod template. `*` means all containers. */
 export const setImage: Command = {
   name: "set image",
   flags: setFlags,

@@ -5,7 +5,7 @@ import { refuse } from "../../command-kit/errors.ts"
 import { quantitiesOf } from "../quantities.ts"
 import { containerNames, fits, setEach, setFlags, setSubjects, withContainers, withPodSpec } from "../setting.ts"
 
-/** `kubectl set resources`: what containers ask for and may use at most. */
+/** `kubectl set resources`: sets the resource requests and limits of containers. */
 export const setResources: Command = {
   name: "set resources",
   flags: [

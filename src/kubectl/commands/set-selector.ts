@@ -5,7 +5,7 @@ import { refuse } from "../../command-kit/errors.ts"
 import { selectorObject } from "../selector-object.ts"
 import { setEach, setFlags, setSubjects } from "../setting.ts"
 
-/** `kubectl set selector`: which Pods a Service reaches. */
+/** `kubectl set selector`: sets the Pod selector of a Service. */
 export const setSelector: Command = {
   name: "set selector",
   flags: [...setFlags, { name: "resource-version", type: "text" }],
@@ -15,7 +15,7 @@ export const setSelector: Command = {
     const selector = selectorObject(expression)
     const subjects = yield* setSubjects(call, call.args.slice(0, -1))
     const version = call.flags.text("resource-version")
-    // A version is always sent: what was read of it must not make it look unchanged.
+    // Clear the resourceVersion that was read, so that the patch always includes `--resource-version`.
     const unversioned = subjects.map((subject) =>
       version === ""
         ? subject
@@ -33,7 +33,7 @@ export const setSelector: Command = {
   },
 }
 
-/** A Service's selector names labels and their values, and nothing else. */
+/** A Service's selector supports only exact label values, not match expressions. */
 function withSelector(
   service: JsonObject,
   { matchLabels = {}, matchExpressions }: JsonObject,
@@ -52,6 +52,6 @@ function withSelector(
   }
 }
 
-/** As Go prints the values. */
+/** Formats match expressions as Go prints them. */
 const expressionsText = (expressions: readonly JsonObject[]): string =>
   `[${expressions.map((each) => `{${textAt(each, "key")} ${textAt(each, "operator")} [${((each["values"] ?? []) as readonly string[]).join(" ")}]}`).join(" ")}]`

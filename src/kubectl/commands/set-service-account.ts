@@ -2,7 +2,7 @@ import type { Command } from "../command.ts"
 import { refuse } from "../../command-kit/errors.ts"
 import { setEach, setFlags, setSubjects, withPodSpec } from "../setting.ts"
 
-/** `kubectl set serviceaccount`: as whom the Pods of a template act. */
+/** `kubectl set serviceaccount`: sets the ServiceAccount of a Pod template. */
 export const setServiceAccount: Command = {
   name: "set serviceaccount",
   aliases: ["set sa"],

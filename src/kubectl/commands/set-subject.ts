@@ -7,7 +7,7 @@ import type { Subject } from "../each.ts"
 
 const rbac = "rbac.authorization.k8s.io"
 
-/** `kubectl set subject`: adds those whom a RoleBinding or ClusterRoleBinding is for. */
+/** `kubectl set subject`: adds subjects to a RoleBinding or ClusterRoleBinding. */
 export const setSubject: Command = {
   name: "set subject",
   flags: [...setFlags, ...["user", "group", "serviceaccount"].map((name) => ({ name, type: "array" as const }))],

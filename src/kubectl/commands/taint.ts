@@ -11,7 +11,7 @@ import { kindOf } from "../targets.ts"
 import { asTyped } from "../typed.ts"
 import { validateFlag } from "../validation.ts"
 
-/** `kubectl taint nodes NAME key=value:effect key-`: what keeps Pods off a node. */
+/** `kubectl taint nodes NAME key=value:effect key-`: adds and removes node taints. */
 export const taint: Command = {
   name: "taint",
   flags: [
@@ -94,7 +94,7 @@ function* taintOne(call: Call, { kind, ...subject }: Subject, changes: TaintChan
   const patch = diffStrategic({ ...before }, { ...after }, patchSchemaOf(definitionOf("v1/Node"))) as JsonObject
   const answer = yield* patchSubject(call, { kind, ...subject }, patch, strategic, dryRunOf(call))
   if (!answer.ok) return answer.trouble
-  // Whether it was a dry run is not said: the real one does not, either.
+  // Like the real kubectl, this prints no dry-run suffix.
   yield* report(call, kind, answer.body as JsonObject, done, "none")
   return undefined
 }

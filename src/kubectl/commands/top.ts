@@ -21,7 +21,7 @@ const commonFlags: readonly Flag[] = [
   { name: "use-protocol-buffers", type: "bool" },
 ]
 
-/** `kubectl top node`: what machines use of what they have. */
+/** `kubectl top node`: prints the resource usage of nodes. */
 export const topNode: Command = {
   name: "top node",
   aliases: ["top nodes", "top no"],
@@ -60,7 +60,7 @@ export const topNode: Command = {
   },
 }
 
-/** `kubectl top pod`: what Pods use, or each of their containers. */
+/** `kubectl top pod`: prints the resource usage of Pods, or of each of their containers. */
 export const topPod: Command = {
   name: "top pod",
   aliases: ["top pods", "top po"],
@@ -118,7 +118,7 @@ export const topPod: Command = {
 
 const nameOf = ({ containers }: PodMetrics): string => containers[0]?.name ?? ""
 
-/** What the Metrics API says of what is meant. */
+/** Fetches the metrics of the named or selected objects from the Metrics API. */
 function* measured(call: Call, usage: string, kind: ResourceType, namespace: string): Run<readonly ApiObject[]> {
   const { flags, args, client, command, discovery } = call
   const by = flags.text("sort-by")
@@ -149,7 +149,7 @@ function* objectNamed({ client }: Call, kind: ResourceType, name: string, namesp
 
 const patience = minutes(2)
 
-/** Says why nothing is known of Pods that are there. Upstream: verifyEmptyMetrics. */
+/** Throws an error if Pods exist but have no metrics. Upstream: verifyEmptyMetrics. */
 function* whyNone({ client, flags }: Call, namespace: string): Run<void> {
   const { items } = yield* client.list(compiledIn("v1", "Pod"), namespace, {
     labelSelector: flags.text("selector") || undefined,
@@ -164,7 +164,7 @@ function* whyNone({ client, flags }: Call, namespace: string): Run<void> {
   if (items.length > 0) throw refuse("metrics not available yet")
 }
 
-/** The most first, where a resource is named. */
+/** Sorts by the usage of the given resource, highest first, or else by name. */
 function sorted<T extends PodMetrics | NodeMetrics>(
   metrics: readonly T[],
   by: string,

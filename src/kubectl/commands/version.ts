@@ -7,7 +7,7 @@ import { CommandError, refuse } from "../../command-kit/errors.ts"
 import { kustomizeVersion } from "../kustomize/command.ts"
 import { toYaml } from "../../api/yaml-writer.ts"
 
-/** How a binary of that release describes itself. */
+/** The version information of a binary of the given release. */
 export const versionInfo = (release: Release): JsonObject => ({
   major: "1",
   minor: String(release.minor),
@@ -20,7 +20,7 @@ export const versionInfo = (release: Release): JsonObject => ({
   platform: "linux/amd64",
 })
 
-/** `kubectl version`: what kubectl is, and what the server says that it is. */
+/** `kubectl version`: prints the client and server versions. */
 export const version: Command = {
   name: "version",
   flags: [outputFlag, { name: "client", type: "bool" }],

@@ -16,7 +16,9 @@ import { JsonPathError } from "../../api/jsonpath/nodes.ts"
 import { chosen, type Target } from "../targets.ts"
 import { follow, pause, untilGone } from "../waiting.ts"
 
-/** `kubectl wait --for=…`: until objects are as told, or are there, or are gone. The time is for all of them together. */
+/**
+ * `kubectl wait --for=…`: waits until objects meet a condition, exist or are deleted. All objects share one timeout.
+ */
 export const wait: Command = {
   name: "wait",
   flags: [
@@ -45,7 +47,7 @@ export const wait: Command = {
         ? late(target, false)
         : yield* waitOne(call, target, goals, end, said === 0)
       if (trouble) troubles.push(trouble)
-      // When the time was up for one, it is for all after it, whatever they are by now.
+      // After one object times out, all later ones time out too, whatever their state.
       isOver ||= said !== 0 && trouble?.type === "text" && trouble.message === textOf(late(target, false))
     }
     if (troubles.length > 0) throw new CommandError(troubles)
@@ -53,11 +55,11 @@ export const wait: Command = {
   },
 }
 
-/** What is waited for. */
+/** A parsed `--for` condition. */
 type Goal =
   | { readonly type: "create" }
   | { readonly type: "delete" }
-  /** Throws a CommandError where it will never be. */
+  /** `isMet` throws a CommandError if the condition can never be met. */
   | { readonly type: "state"; readonly isMet: (object: ApiObject) => boolean }
 
 function goalsOf(conditions: readonly string[]): readonly Goal[] {
@@ -80,7 +82,7 @@ function goalOf(text: string): Goal {
   throw refuse(`unrecognized condition: ${goQuote(text)}`)
 }
 
-/** `{.status.phase}=Running`: a path, and the value that it is to find; without one it is to find anything. */
+/** Parses `{.status.phase}=Running`: a path and its expected value. Without a value, the field only has to exist. */
 function fieldIs(text: string): (object: ApiObject) => boolean {
   // A filter may hold "==".
   const [path = "", said, ...more] = text.split(/(?<!=)=(?!=)/)
@@ -114,7 +116,7 @@ interface Condition {
   readonly observedGeneration?: Json
 }
 
-/** Whether the object has a condition of that name and status, said of the object as it is now. */
+/** Whether the object has a condition with that type and status, observed for its current generation. */
 function hasCondition(object: ApiObject, name: string, status: string): boolean {
   const { status: { conditions = [], observedGeneration } = {} } = object as unknown as {
     status?: { conditions?: readonly Condition[]; observedGeneration?: Json }
@@ -127,7 +129,7 @@ function hasCondition(object: ApiObject, name: string, status: string): boolean 
   return condition.status.toLowerCase() === status
 }
 
-/** How often it is looked for what is not there yet. */
+/** The polling interval while waiting for objects to be created. */
 const lookEvery = millis(500)
 
 function* untilThere(call: Call, end: number): Run<void> {

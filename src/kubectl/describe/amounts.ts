@@ -13,7 +13,10 @@ export type Amounts = ReadonlyMap<string, Quantity>
 
 const zero = quantityOf(0)
 
-/** What a Pod asks for, or may have at most: init containers run one after the other, sidecars and the rest together. Upstream: component-helpers' resource. */
+/**
+ * A Pod's total requests or limits. Init containers run one at a time; sidecars and regular containers run together.
+ * Upstream: component-helpers' resource.
+ */
 export function podAmounts({ spec }: Pod, what: "requests" | "limits"): Amounts {
   let sidecars: Amounts = new Map()
   let starting: Amounts = new Map()
@@ -57,7 +60,7 @@ export const listOf = (list: Readonly<Record<string, string | number>> | undefin
 
 export const amountText = (amounts: Amounts, name: string): string => formatQuantity(amounts.get(name) ?? zero)
 
-/** "100m (2%)": a share of what a node has. */
+/** "100m (2%)": an amount and its share of the node's allocatable. */
 export function shareText(amounts: Amounts, name: string, allocatable: Amounts): string {
   const [part, all] = [amounts.get(name)?.nanos ?? 0n, allocatable.get(name)?.nanos ?? 0n]
   return `${amountText(amounts, name)} (${all === 0n ? 0 : (part * 100n) / all}%)`

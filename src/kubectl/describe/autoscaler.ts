@@ -69,7 +69,7 @@ function ruleLines(title: string, rules: Rules): Lines {
 
 const unknown = "<unknown>"
 
-/** What is measured, what it is, and what it is to be. */
+/** Formats a metric with its current and target values. */
 function metricText(
   { type, resource, containerResource, pods, object, external }: Metric,
   current: Current | undefined,

@@ -4,7 +4,10 @@ import { byText } from "../../api/go-json.ts"
 import { environmentLines } from "./environment.ts"
 import { dateText, goList, orNone, type Lines } from "./text.ts"
 
-/** Containers of a Pod, or of a template, whose names stand one space further in. Without a Pod nothing is known of what they see. */
+/**
+ * Describes the containers of a Pod, or of a template if `pod` is undefined. In a template, names are indented one more
+ * space and field references are not resolved.
+ */
 export function containerLines(
   title: string,
   containers: readonly Container[],
@@ -65,7 +68,7 @@ const wordLines = (title: string, words: readonly string[]): Lines =>
     ? []
     : [`    ${title}:`, ...words.flatMap((word) => word.split("\n").map((line) => `      ${line}`))]
 
-/** What a container asks for and may have at most. */
+/** A container's resource limits and requests. */
 export function resourceLines(resources: Container["resources"], indent: string): Lines {
   const amounts = (title: string, list: Readonly<Record<string, string | number>> = {}): Lines => {
     const names = Object.keys(list).toSorted(byText)

@@ -11,7 +11,7 @@ import { podAmounts, sum, type Amounts } from "./amounts.ts"
 import { containerLines, resourceLines } from "./containers.ts"
 import { annotationLines } from "./text.ts"
 
-/** What `kubectl describe` prints of an object of a kind, without what the real one does not say. */
+/** The output of `kubectl describe` for an object, without the "Not Simulated" section. */
 function described(
   apiVersion: string,
   kind: string,
@@ -41,7 +41,7 @@ const podText = (pod: object): string =>
 const contains = (text: string, parts: readonly string[] = []): void =>
   parts.forEach((part) => expect(text).toContain(part))
 
-/** The columns of these tests' rows; each test has some of them. */
+/** The columns of the upstream test tables. Each test uses a subset. */
 interface Value {
   readonly container: Container
   readonly status: ContainerStatus
@@ -171,11 +171,11 @@ const checks: Readonly<Record<string, (value: Value, now: Instant) => void>> = {
   TestDescribeSeccompProfile: ({ pod, expect: parts }) => contains(podText(pod), parts),
 }
 
-/** Recordings name the second; times in their rows are a little after its beginning. */
+/** Recording times are in whole seconds, and the times in the rows are slightly later. */
 const momentOf = (recordedAt: unknown): Instant =>
   instant((parseInstant(typeof recordedAt === "string" ? recordedAt : "") ?? 0) + 500_000)
 
-/** A row that does not tell its moment, and a volume of a system that has been taken out of Kubernetes. */
+/** Skipped: a row without a recording time, and a volume type that was removed from Kubernetes. */
 const otherwise: readonly string[] = [16, 19].map((row) => `kubectl_pkg_describe/TestPersistentVolumeDescriber/${row}`)
 
 describeTable("describe", (cases) => {
@@ -183,7 +183,7 @@ describeTable("describe", (cases) => {
     const check = checks[name]
     if (check && !otherwise.includes(id)) test(id, () => check(value as unknown as Value, momentOf(recordedAt)))
   }
-  test("most of it is about kinds that have a description here", () => {
+  test("most upstream cases cover kinds that have a describer", () => {
     expect(cases.filter(({ test: name = "" }) => checks[name]).length / cases.length).toBeGreaterThan(0.6)
   })
 })

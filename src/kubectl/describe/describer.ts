@@ -7,23 +7,23 @@ import type { Run } from "../../command-kit/asks.ts"
 import type { Call } from "../command.ts"
 import { sinceText, type Lines } from "./text.ts"
 
-/** What a description may ask for beside its object. */
+/** The context that a describer receives along with the object. */
 export interface Surroundings {
   readonly call: Call
   readonly kind: ResourceType
   readonly now: Instant
 }
 
-/** Describes the objects of one kind; its Events come after. */
+/** Describes the objects of one kind. Events are appended after its lines. */
 export interface Describer {
   readonly kind: string
   readonly group: string
-  /** Whether Events about the object are shown: not of all kinds. */
+  /** Whether to show the object's Events. Some kinds do not. */
   readonly events: boolean
   lines(object: ApiObject, surroundings: Surroundings): Run<Lines>
 }
 
-/** A describer of what says all itself. */
+/** Builds a describer that needs only the object itself and sends no requests. */
 export const plainDescriber = <T extends ApiObject>(
   kind: string,
   group: string,
@@ -39,7 +39,7 @@ export const plainDescriber = <T extends ApiObject>(
   },
 })
 
-/** Objects of another kind that go with this one. */
+/** Lists related objects of another kind. */
 export function* related<T extends ApiObject>(
   { call }: Surroundings,
   plural: string,
@@ -52,7 +52,7 @@ export function* related<T extends ApiObject>(
   return items as readonly ApiObject[] as readonly T[]
 }
 
-/** The Events that are about an object, by the time at which they were last seen. */
+/** The Events of an object, sorted by the time they were last seen. */
 export function* eventLines(surroundings: Surroundings, { kind, metadata }: ApiObject): Run<Lines> {
   const mirrored = metadata.annotations?.["kubernetes.io/config.mirror"]
   const fields = {
@@ -71,10 +71,10 @@ export function* eventLines(surroundings: Surroundings, { kind, metadata }: ApiO
   return ["Events:", "  Type\tReason\tAge\tFrom\tMessage", "  ----\t------\t----\t----\t-------", ...lines]
 }
 
-/** Events of the newer kind have none, and so come first. */
+/** Events from the newer API have no lastTimestamp, so they sort first. */
 const lastOf = ({ lastTimestamp }: Event): number => parseInstant(lastTimestamp ?? "") ?? 0
 
-/** When it was seen last, and how often since when: "3s (x4 over 5m)". */
+/** The time since an Event was last seen, with its count and total span: "3s (x4 over 5m)". */
 export function eventAge({ eventTime, firstTimestamp, lastTimestamp, count = 0, series }: Event, now: Instant): string {
   const first = sinceText(eventTime ?? firstTimestamp, now)
   if (series) return `${sinceText(series.lastObservedTime, now)} (x${series.count} over ${first})`

@@ -4,7 +4,10 @@ import type { Lines } from "./text.ts"
 
 type Variable = NonNullable<Container["env"]>[number]
 
-/** The variables of a container and where they come from. What a field of the Pod says is only known of a Pod. */
+/**
+ * A container's environment variables and their sources. Field references are resolved only for a Pod, not for a
+ * template.
+ */
 export function environmentLines(container: Container, pod: Pod | undefined): Lines {
   const { env = [], envFrom = [] } = container
   const sources = envFrom.length === 0 ? [] : ["    Environment Variables from:", ...envFrom.map(sourceLine)]
@@ -41,7 +44,10 @@ function variableLines({ name, value = "", valueFrom }: Variable, container: Con
     : []
 }
 
-/** kubectl knows the fields of metadata alone; what the node or status say stays open. Upstream: fieldpath.ExtractFieldPathAsString. */
+/**
+ * kubectl resolves only metadata fields; node and status fields stay empty. Upstream:
+ * fieldpath.ExtractFieldPathAsString.
+ */
 function fieldText({ metadata }: Pod, path: string): string {
   const [, map, key] = /^metadata\.(labels|annotations)\['(.+)'\]$/.exec(path) ?? []
   if (map !== undefined && key !== undefined)

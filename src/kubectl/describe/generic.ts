@@ -5,7 +5,7 @@ import { withNullFields } from "../../api/schema/null-fields.ts"
 import type { Describer } from "./describer.ts"
 import { metaLines, type Lines } from "./text.ts"
 
-/** Describes what nothing more is known of: all its fields, with titles made of their names. */
+/** The describer for kinds without one of their own. Prints all fields, with titles derived from their names. */
 export const genericDescriber: Describer = {
   kind: "",
   group: "",
@@ -21,7 +21,7 @@ export const genericDescriber: Describer = {
   },
 }
 
-/** What stands at the top already, and whose fields are whose. */
+/** Omitted: the fields already shown in the header, and managedFields. */
 const hidden = [
   ".metadata.managedFields",
   ".metadata.name",
@@ -61,7 +61,9 @@ const valueText = (value: Json): string =>
 
 const acronyms = ["API", "URL", "UID", "GUID"]
 
-/** "creationTimestamp" → "Creation Timestamp", "apiVersion" → "API Version"; names with digits or dots stay. */
+/**
+ * "creationTimestamp" → "Creation Timestamp", "apiVersion" → "API Version". Names with digits or dots are unchanged.
+ */
 function titleOf(field: string): string {
   if (/[^\p{L}-]/u.test(field)) return field
   const parts = joinAcronyms(field.match(/\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+|\p{Lu}|[^\p{Lu}\p{Ll}]+/gu) ?? [field])
@@ -76,7 +78,7 @@ function titleOf(field: string): string {
     .join(" ")
 }
 
-/** "IP" and "Address" of "IPAddress" belong together: a run of capitals before a capital. */
+/** Joins a run of capitals to the capitalized word after it, such as "IP" and "Address" in "IPAddress". */
 function joinAcronyms(parts: readonly string[]): readonly string[] {
   const joined: string[] = []
   for (let i = 0; i < parts.length; i++) {

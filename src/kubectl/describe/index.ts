@@ -21,7 +21,7 @@ import {
   statefulSetDescriber,
 } from "./workloads.ts"
 
-/** The kinds that have a description of their own. */
+/** The kinds that have their own describer. */
 const describers: readonly Describer[] = [
   podDescriber,
   nodeDescriber,

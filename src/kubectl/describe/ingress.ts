@@ -60,7 +60,7 @@ const tlsLines = (entries: NonNullable<Ingress["spec"]>["tls"] = []): Lines =>
         ),
       ]
 
-/** Where requests go, and who answers there now. */
+/** Formats a backend with its current endpoints. */
 function* backendText(surroundings: Surroundings, namespace: string, { service, resource }: Backend): Run<string> {
   if (resource) return `APIGroup: ${resource.apiGroup ?? "<none>"}, Kind: ${resource.kind}, Name: ${resource.name}`
   if (!service) return ""

@@ -41,7 +41,7 @@ const jobDescriber = plainDescriber<Served<IJob>>("Job", "batch", true, (job) =>
 
 const indexesMax = 50
 
-/** Long lists end after the entry that reaches the limit. */
+/** Truncates a long list after the entry that reaches the limit. */
 function cut(indexes = ""): string {
   const comma = indexes.indexOf(",", indexesMax)
   return comma < 0 ? indexes || "<none>" : `${indexes.slice(0, comma + 1)}...`

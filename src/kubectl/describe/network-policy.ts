@@ -42,7 +42,7 @@ export const networkPolicyDescriber = plainDescriber<Served<INetworkPolicy>>(
   },
 )
 
-/** A time as Go writes one without being told how: "2026-01-01 12:00:00 +0000 UTC". */
+/** A time in Go's default format: "2026-01-01 12:00:00 +0000 UTC". */
 const goTime = (time = ""): string =>
   `${formatTime(instant(parseInstant(time) ?? 0))
     .replace("T", " ")

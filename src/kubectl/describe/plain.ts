@@ -10,7 +10,7 @@ import { byText } from "../../api/go-json.ts"
 import { plainDescriber, type Describer } from "./describer.ts"
 import { conditionLines, headLines, mapText, metaLines, selectorOf } from "./text.ts"
 
-/** The bytes that a base64 text stands for. */
+/** The decoded length of a base64 string, in bytes. */
 const bytesOf = (base64: string): number =>
   Math.floor((base64.length * 3) / 4) - (base64.endsWith("==") ? 2 : base64.endsWith("=") ? 1 : 0)
 

@@ -4,7 +4,7 @@ import { containerLines } from "./containers.ts"
 import { annotationLines, labelLines, listLines, selectorOf, type Lines } from "./text.ts"
 import { volumeLines } from "./volumes.ts"
 
-/** The template from which a controller makes Pods. */
+/** Describes a workload's Pod template. */
 export function templateLines({ metadata = {}, spec }: PodTemplate): Lines {
   if (!spec) return ["Pod Template:", "  <unset>"]
   const { annotations = {} } = metadata
@@ -24,7 +24,7 @@ export function templateLines({ metadata = {}, spec }: PodTemplate): Lines {
   ]
 }
 
-/** The field is newer than the types of this version. */
+/** `schedulingGroup` is newer than the API types used here. */
 export function groupLines(spec: PodSpec, space: string): Lines {
   const { schedulingGroup } = spec as PodSpec & { readonly schedulingGroup?: { readonly podGroupName?: string } }
   return schedulingGroup ? [`${space}SchedulingGroup:`, `  PodGroupName:\t${schedulingGroup.podGroupName ?? ""}`] : []

@@ -52,13 +52,16 @@ export const rbacDescribers: readonly Describer[] = [
 
 type Rule = NonNullable<IClusterRole["rules"]>[number]
 
-/** What one line is about, as it shows, and its place among those of the same verbs. */
+/** The cells of one row, and its sort key among rows with the same verbs. */
 interface Row {
   readonly cells: string
   readonly place: string
 }
 
-/** One line a resource, with all verbs that its rules give. Upstream: rbac's BreakdownRule, CompactRules and the order of their texts. */
+/**
+ * One line per resource, with all the verbs that its rules grant. Upstream: rbac's BreakdownRule and CompactRules,
+ * sorted by string form.
+ */
 function ruleLines(rules: readonly Rule[]): Lines {
   const found = new Map<string, Row & { readonly verbs: readonly string[] }>()
   for (const rule of rules) {

@@ -53,7 +53,7 @@ function volumeSourceLines({ csi, local, hostPath, nfs, ...spec }: NonNullable<I
   ]
 }
 
-/** What of a volume's spec is no source. */
+/** The fields of a PersistentVolume's spec that are not volume sources. */
 const ownFields: readonly string[] = [
   "accessModes",
   "capacity",
@@ -66,7 +66,7 @@ const ownFields: readonly string[] = [
   "volumeMode",
 ]
 
-/** Disks of clouds and older systems are named only. */
+/** For cloud disks and legacy volume types, only the type is printed. */
 function unknownSource(fields: readonly string[]): Lines {
   const source = fields.find((field) => !ownFields.includes(field))
   return [source === undefined ? "  <unknown>" : `    Type:\t${source}`]
@@ -74,7 +74,7 @@ function unknownSource(fields: readonly string[]): Lines {
 
 function affinityLines(affinity: NonNullable<IPersistentVolume["spec"]>["nodeAffinity"]): Lines {
   if (!affinity?.required) return ["Node Affinity:\t<none>"]
-  // What kubectl describes need not come from a server that fills it in.
+  // The object may come from a server that does not fill in this field.
   const { nodeSelectorTerms: terms = [] } = affinity.required as Partial<typeof affinity.required>
   if (terms.length === 0) return ["Node Affinity:\t", "  Required Terms:\t<none>"]
   return [

@@ -5,12 +5,12 @@ import { controllerOf } from "../../api/meta.ts"
 import { fromObject, selectorText, type SelectorObject } from "../../api/selectors.ts"
 import { byText } from "../../api/go-json.ts"
 
-/** Lines of a description: cells end in tabs, two spaces a level before the first. */
+/** The lines of a description. Cells end in tabs, and each level is indented by two spaces. */
 export type Lines = readonly string[]
 
 type Texts = Readonly<Record<string, string>> | undefined
 
-/** `Title:` and one line a value; the later ones stand below the first. "<none>" without any. */
+/** `Title:` followed by the values, one per line and aligned. "<none>" if there are none. */
 export const listLines = (title: string, values: readonly string[]): Lines =>
   values.length === 0 ? [`${title}:\t<none>`] : values.map((value, i) => `${i === 0 ? `${title}:` : ""}\t${value}`)
 
@@ -22,7 +22,7 @@ export const labelLines = (title: string, labels: Texts): Lines =>
       .map(([key, value]) => `${key}=${value}`),
   )
 
-/** What `kubectl apply` notes for itself is not shown. */
+/** The annotation that `kubectl apply` maintains is not shown. */
 const hiddenAnnotations = ["kubectl.kubernetes.io/last-applied-configuration"]
 const annotationMax = 140
 
@@ -46,7 +46,7 @@ function annotationTexts(key: string, value: string): string[] {
   ]
 }
 
-/** A time for people; without one it is Go's zero. */
+/** A human-readable time. A missing time is printed as Go's zero time. */
 export function dateText(time: string | undefined | null): string {
   const at = time ? parseInstant(time) : undefined
   return at === undefined ? "Mon, 01 Jan 0001 00:00:00 +0000" : formatRfc1123(at)
@@ -59,7 +59,7 @@ export function selectorOf(selector: SelectorObject | undefined): string {
   return read.ok ? selectorText(read.value) || "<none>" : "<error>"
 }
 
-/** "a=b,c=d" of a plain map. */
+/** Formats a map as "a=b,c=d". */
 export const mapText = (map: Texts): string =>
   Object.keys(map ?? {})
     .toSorted(byText)
@@ -74,7 +74,7 @@ export function controllerLines(object: ApiObject): Lines {
 export const orNone = (text: string | undefined | null): string =>
   text === undefined || text === null || text === "" ? "<none>" : text
 
-/** Name, and where it has one, namespace. */
+/** The name, and the namespace if there is one. */
 export const headLines = ({ metadata }: ApiObject): Lines => [
   `Name:\t${metadata.name}`,
   ...(metadata.namespace ? [`Namespace:\t${metadata.namespace}`] : []),
@@ -85,7 +85,7 @@ export const metaLines = (object: ApiObject): Lines => [
   ...annotationLines("Annotations", object.metadata.annotations),
 ]
 
-/** A line that holds no value, or several, as Go's %v shows it. */
+/** Formats a list as Go's %v does. */
 export const goList = (values: readonly string[] | undefined): string => `[${(values ?? []).join(" ")}]`
 
 type Condition = {

@@ -2,7 +2,7 @@ import type { Volume } from "../../api/kinds/core/pod/types.ts"
 import { parseQuantity } from "../../base/quantity.ts"
 import type { Lines } from "./text.ts"
 
-/** The volumes of a Pod, or of a template, whose lines stand further in. */
+/** Describes the volumes of a Pod or a template. A template's lines are indented further. */
 export function volumeLines(volumes: readonly Volume[], inTemplate: boolean): Lines {
   const space = inTemplate ? "  " : ""
   if (volumes.length === 0) return [`${space}Volumes:\t<none>`]
@@ -14,7 +14,7 @@ export function volumeLines(volumes: readonly Volume[], inTemplate: boolean): Li
 
 type Source = keyof Omit<Volume, "name">
 
-/** Of each source its description and the fields that are shown, in Kubernetes' order. */
+/** The description of a volume's source and its fields, in Kubernetes' order. */
 export function sourceLines(volume: Volume): Lines {
   const said = (type: string, ...fields: readonly (readonly [string, string | boolean | undefined])[]): Lines => [
     `    Type:\t${type}`,

@@ -41,7 +41,7 @@ export const deploymentDescriber: Describer = {
   },
 }
 
-/** The one that has the Deployment's template is new; of several the oldest. */
+/** The new ReplicaSet is the oldest one whose template matches the Deployment's. */
 function replicaSetLines({ spec }: Deployment, sets: readonly ReplicaSet[]): Lines {
   if (sets.length === 0) return []
   const current = sets
@@ -164,7 +164,7 @@ function claimLines(claims: NonNullable<NonNullable<StatefulSet["spec"]>["volume
   ]
 }
 
-/** Those Pods that the object really controls, by phase. */
+/** Counts the Pods that the object controls, by phase. */
 function* podCounts(surroundings: Surroundings, object: ApiObject, selector: SelectorObject | undefined): Run<string> {
   const pods = yield* related<Pod>(surroundings, "pods", object.metadata.namespace ?? "", {
     labelSelector: selectorOf(selector),

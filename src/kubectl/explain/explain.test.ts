@@ -29,7 +29,7 @@ function explain(words: string): string {
 }
 
 describe("kubectl explain", () => {
-  test("shows a kind with its group, and what a field refers to", () => {
+  test("shows a kind's group and the description of a field's type", () => {
     expect(explain("deploy.spec.strategy")).toBe(`GROUP:      apps
 KIND:       Deployment
 VERSION:    v1
@@ -61,7 +61,7 @@ FIELDS:
 exit 0`)
   })
 
-  test("shows the tree below with --recursive, once where a type is within itself", () => {
+  test("shows the field tree with --recursive, and expands a recursive type only once", () => {
     expect(explain("pod.spec.containers.ports --recursive").split("FIELDS:\n")[1]).toBe(
       "  containerPort\t<integer> -required-\n  hostIP\t<string>\n  hostPort\t<integer>\n  name\t<string>\n  protocol\t<string>\n  enum: SCTP, TCP, UDP\n\nexit 0",
     )
@@ -75,11 +75,11 @@ exit 0`)
     ["pod.spec..x", "error: invalid jsonpath syntax, first node must be field node\nexit 1"],
     ["deploy --api-version=apps/v9", 'error: couldn\'t find resource for "apps/v9, Resource=deployments"\nexit 1'],
     ["pod --output=x", "error: unrecognized format: x\nexit 1"],
-  ])("%s is refused in the real one's words", (words, said) => {
+  ])("rejects %s with the real kubectl's message", (words, said) => {
     expect(explain(words)).toBe(said)
   })
 
-  test("breaks lines between words, where a line of its own is long, too", () => {
+  test("wraps lines between words, and puts an overlong word on its own line", () => {
     expect(wrapText("one two three", 7)).toEqual(["one two", "three"])
     expect(wrapText(" - a list of words", 8)).toEqual([" - a", "list of", "words"])
     expect(wrapText("see http://a.long.address here", 10)).toEqual(["see", "http://a.long.address", "here"])

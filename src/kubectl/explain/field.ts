@@ -1,11 +1,13 @@
 import type { Schema } from "../../api/openapi/texts.ts"
 
-/** The schemas of one document of a server. */
+/** The schemas of one OpenAPI document. */
 export type Schemas = Readonly<Record<string, Schema>>
 
 const prefix = "#/components/schemas/"
 
-/** The schema that this one only refers to, and its name; itself where it is one of its own. */
+/**
+ * Follows a schema's `$ref` and returns the target with its name. A schema without a reference is returned unchanged.
+ */
 function resolve(schemas: Schemas, schema: Schema): { readonly schema: Schema; readonly name: string } {
   const reference = schema.$ref ?? (schema.allOf?.length === 1 ? schema.allOf[0]?.$ref : undefined)
   if (reference === undefined) return { schema, name: "" }
@@ -22,14 +24,14 @@ export function typeText(schemas: Schemas, field: Schema): string {
   return name || "Object"
 }
 
-/** What a field holds, whatever lists and maps are around it. */
+/** The element schema of a field, with any lists and maps unwrapped. */
 export function insideOf(schemas: Schemas, field: Schema): Schema {
   const { schema } = resolve(schemas, field)
   const inner = schema.items ?? schema.additionalProperties
   return inner ? insideOf(schemas, inner) : schema
 }
 
-/** What is said of a field: its own words, and those of what it refers to. */
+/** A field's own description, followed by those of the types that it refers to. */
 export function descriptionOf(schemas: Schemas, field: Schema): readonly string[] {
   const own = field.description === undefined ? [] : [field.description]
   const inner = field.items ?? field.additionalProperties

@@ -3,7 +3,7 @@ import { goQuote } from "../../api/go-text.ts"
 import { descriptionOf, insideOf, typeText, type Schemas } from "./field.ts"
 import { wrapText } from "./wrap.ts"
 
-/** What is explained: a kind, or a field of it. */
+/** The kind or field to explain. */
 export interface Explained {
   readonly schemas: Schemas
   readonly root: Schema
@@ -12,10 +12,12 @@ export interface Explained {
 }
 
 const width = 80
-/** Of the values that a field may take, a tree shows so many. */
+/** The maximum number of enum values shown in a field list. */
 const valuesMax = 4
 
-/** The header, and the body or the name of the field that there is none of. Upstream: explain's plaintext template. */
+/**
+ * The lines of the explanation, or the name of the field that does not exist. Upstream: explain's plaintext template.
+ */
 export function explanation({
   schemas,
   root,
@@ -25,7 +27,7 @@ export function explanation({
   let field = root
   for (const name of path) {
     const next = insideOf(schemas, field).properties?.[name]
-    // Upstream names the end of the path, wherever it breaks off.
+    // Upstream reports the last path segment, whichever segment is missing.
     if (!next) return { missing: path.at(-1) ?? name }
     field = next
   }
@@ -83,7 +85,7 @@ function headline(schemas: Schemas, { required = [] }: Schema, name: string, fie
 const valuesText = (values: readonly string[]): string =>
   `enum: ${values.slice(0, valuesMax).map(valueText).join(", ")}${values.length > valuesMax ? ", ...." : ""}`
 
-/** All fields below, each level further in; a type within itself is not entered again. */
+/** All nested fields, indented by level. A recursive type is not expanded again. */
 function tree(schemas: Schemas, schema: Schema, indent: number, around: readonly Schema[]): readonly string[] {
   return sorted(schema).flatMap(([name, field]) => {
     const inner = insideOf(schemas, field)

@@ -1,6 +1,6 @@
 /**
- * Breaks a text into lines of at most `width` characters, between words; what is longer than a line stands alone. Its own line breaks stay.
- * Upstream: kubectl's explain formatter.
+ * Wraps text between words into lines of at most `width` characters. A longer word gets its own line, and existing line
+ * breaks are kept. Upstream: kubectl's explain formatter.
  */
 export function wrapText(text: string, width: number): readonly string[] {
   return text.split("\n").flatMap((line) => wrapLine(line, width))

@@ -8,7 +8,7 @@ import { CommandError, refuse, type Trouble } from "../../command-kit/errors.ts"
 import { readManifests } from "../manifests.ts"
 import { kindsNamed, named, selectorQuery, type Target } from "../targets.ts"
 
-/** What a server answered of one kind: lists, objects or tables. */
+/** The server's responses for one kind: lists, objects or tables. */
 export interface Group {
   readonly kind: ResourceType
   readonly answers: readonly Json[]
@@ -17,17 +17,17 @@ export interface Group {
 export interface Found {
   readonly groups: readonly Group[]
   readonly troubles: readonly Trouble[]
-  /** One object was asked for by name: it is shown alone, not in a list. */
+  /** Whether one object was requested by name. It is then printed on its own, not in a list. */
   readonly single: boolean
 }
 
-/** In which form answers are wanted. */
+/** The response format to request. */
 export interface Form {
   readonly accept: string
   readonly query: Query
 }
 
-/** Asks for what a command line or its `-f` names. */
+/** Fetches the objects that the arguments or `-f` name. */
 export function* found(call: Call, form: Form): Run<Found> {
   if (call.flags.given("filename")) {
     const { manifests, troubles } = yield* readManifests(call)
@@ -90,7 +90,7 @@ function* byName(
   return { groups, troubles, single: targets.length === 1 }
 }
 
-/** The objects of an answer; those of a list say what they are, too. */
+/** The objects in a group's responses. List items get their `apiVersion` and `kind` filled in. */
 export function objectsIn({ kind, answers }: Group): readonly ApiObject[] {
   return answers.flatMap((answer) => {
     const { items } = answer as JsonObject

@@ -5,7 +5,7 @@ import type { Call } from "../command.ts"
 import { refuse } from "../../command-kit/errors.ts"
 import { goJsonOfType } from "../../api/go-json.ts"
 
-/** `kubectl get --raw`: what the server answers to a path. */
+/** `kubectl get --raw`: prints the server's response for a path. */
 export function* raw(call: Call): Run<void> {
   const { flags, args } = call
   const path = flags.text("raw")
@@ -16,7 +16,7 @@ export function* raw(call: Call): Run<void> {
   if (!path.startsWith("/"))
     throw refuse(`--raw must be a valid URL path: parse ${goQuote(path)}: invalid URI for request`)
   const body = yield* call.client.send("GET", path)
-  // Objects are written on one line, what is no object of the API on several.
+  // API objects are printed on one line; other JSON is indented.
   if (typeof body === "string") yield* print(body)
   else yield* print(isObject(body) && "kind" in body ? `${goJsonOfType(body)}\n` : JSON.stringify(body, null, 2))
 }

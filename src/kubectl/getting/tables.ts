@@ -6,11 +6,11 @@ import { sortedBy } from "../print/sort.ts"
 import { tableIn, tableText, tableType, type Table, type TableOptions } from "../print/table.ts"
 import type { Form, Group } from "./found.ts"
 
-/** Whether tables are to be shown. */
+/** Whether the output format is a table. */
 export const isTable = ({ flags }: Call): boolean =>
   (flags.text("output") === "" && flags.text("template") === "") || flags.text("output") === "wide"
 
-/** What to ask for: rows that are sorted bring their objects whole. */
+/** The response format to request. Sorting a table needs the full object in each row. */
 export function formOf({ flags }: Call): Form {
   const accept = isTable({ flags } as Call) && flags.bool("server-print", true) ? tableType : "application/json"
   return { accept, query: accept === tableType && flags.text("sort-by") !== "" ? { includeObject: "Object" } : {} }
@@ -25,7 +25,7 @@ export const tableOptions = ({ flags }: Call, several: boolean): TableOptions =>
   labelColumns: flags.list("label-columns"),
 })
 
-/** Shows what was found, a table a kind; or says that there is nothing. */
+/** Prints one table per kind, or a notice if there are no objects. */
 export function* showTables(call: Call, groups: readonly Group[]): Run<void> {
   const now = yield* instantNow()
   const all = groups.map(({ kind, answers }) => ({
@@ -39,7 +39,7 @@ export function* showTables(call: Call, groups: readonly Group[]): Run<void> {
       yield* complain(everywhere ? "No resources found\n" : `No resources found in ${call.namespace} namespace.\n`)
     return
   }
-  // A server's table of nothing counts as something of that kind.
+  // An empty table from the server still counts as one of the kinds in the output.
   const asked = call.flags.bool("server-print", true) ? all : some
   const options = tableOptions(
     call,
@@ -54,17 +54,17 @@ export function* showTables(call: Call, groups: readonly Group[]): Run<void> {
   )
 }
 
-/** The tables of one kind, one below the other. */
+/** Concatenates the tables of one kind. */
 const joined = (all: readonly Table[]): Table => ({
   columns: all[0]?.columns ?? [],
   rows: all.flatMap(({ rows }) => rows),
 })
 
-/** Where a table can't be sorted, the real kubectl passes over why and shows nothing. */
+/** Applies `--sort-by`. If a table cannot be sorted, the real kubectl ignores the error and prints no rows. */
 function inOrder<T extends { readonly table: Table }>({ flags }: Call, all: readonly T[]): readonly T[] {
   const path = flags.text("sort-by")
   if (path === "") return all
-  // It sorts tables as if they were objects where there are several.
+  // With several tables, the real kubectl tries to sort the tables themselves as objects.
   if (all.length > 1)
     throw refuse(
       `couldn't find any field with path ${goQuote(path.startsWith("{") ? path : `{${path}}`)} in the list of objects`,

@@ -13,14 +13,14 @@ const map = (name: string, resourceVersion: string): Json => ({
   data: { a: "b" },
 })
 const columns = ["Name", "Data", "Age"].map((name) => ({ name, priority: 0 }))
-/** Servers name the columns with the first row of a watch. */
+/** The server sends column definitions only with the first row of a watch. */
 const row = (name: string, first = false): Json => ({
   kind: "Table",
   columnDefinitions: first ? columns : null,
   rows: [{ cells: [name, 1, "5s"], object: map(name, "9") }],
 })
 
-/** Runs a watch that tells these things and ends. */
+/** Runs a command whose watch delivers these events and then ends. */
 function watched(words: string, told: readonly Json[]): string {
   const store = stillStore([map("web", "7") as never], instant(3_000_000))
   const flow = kubectl({ argv: words.split(" ") })
@@ -42,7 +42,7 @@ function watched(words: string, told: readonly Json[]): string {
   return `${asked.join()}\n${said}exit ${step.value}`
 }
 
-test("what is watched comes in rows of one table, whose columns keep their widths", () => {
+test("prints watch events as rows of one table whose columns keep their widths", () => {
   expect(
     watched("get cm -w", [
       { type: "ADDED", object: row("a-much-longer-name") },
@@ -57,7 +57,7 @@ web                  1      5s
 exit 0`)
 })
 
-test("events are told with their sort, only what is new with --watch-only, and one object by its name", () => {
+test("prints event types, skips existing objects with --watch-only, and watches one object by name", () => {
   expect(watched("get cm web --watch-only --output-watch-events", [{ type: "DELETED", object: row("web", true) }]))
     .toBe(`/api/v1/namespaces/default/configmaps?fieldSelector=metadata.name%3Dweb&resourceVersion=7&watch=true
 EVENT     NAME   DATA   AGE
@@ -68,7 +68,7 @@ exit 0`)
   )
 })
 
-test("a watch that the server ends for a reason says why, and two kinds can't be watched", () => {
+test("reports a watch error from the server, and refuses to watch two kinds", () => {
   expect(
     watched("get cm -w", [
       {

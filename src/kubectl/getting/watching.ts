@@ -12,16 +12,18 @@ import { kindsNamed, named, selectorQuery } from "../targets.ts"
 import { endOfStream, nextBefore } from "../waiting.ts"
 import { formOf, isTable, tableOptions } from "./tables.ts"
 
-/** What is watched: one kind, or one object of it. */
+/** The target of a watch: one kind, or one object of that kind. */
 interface Watched {
   readonly kind: ResourceType
   readonly namespace: string
   readonly name: string | undefined
-  /** Others that are shown, and then can't be watched. */
+  /** Additional names. These objects are printed, and then the command fails because it can watch only one. */
   readonly more: readonly string[]
 }
 
-/** `kubectl get -w`: what there is, and then each change until the watch ends. Upstream: GetOptions.watch. */
+/**
+ * `kubectl get -w`: prints the existing objects, and then each change until the watch ends. Upstream: GetOptions.watch.
+ */
 export function* watchAll(call: Call): Run<void> {
   const watched = yield* only(call)
   const { kind, namespace, name } = watched
@@ -74,7 +76,10 @@ function* each(call: Call, { kind, namespace, name = "", more }: Watched, accept
   return answers
 }
 
-/** Shows one answer after the other: rows of one table whose columns keep their widths, or objects. */
+/**
+ * Returns a function that prints successive responses, as objects or as rows of one table whose columns keep their
+ * widths.
+ */
 function* shower(call: Call, kind: ResourceType): Run<(answer: Json, type: string) => Run<void>> {
   const events = call.flags.bool("output-watch-events")
   if (!isTable(call)) {
@@ -86,7 +91,7 @@ function* shower(call: Call, kind: ResourceType): Run<(answer: Json, type: strin
   let columns: Table["columns"] = []
   return function* (answer, type) {
     const table = tableIn(answer, yield* instantNow())
-    // A watch tells its columns once.
+    // A watch sends its column definitions only once.
     if (table.columns.length > 0) ({ columns } = table)
     const text = tableText(
       kind,

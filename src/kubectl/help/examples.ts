@@ -1,4 +1,4 @@
-/** Lines that one may type as they stand, or nearly, each with what it does. */
+/** Example command lines for the help, each with a description. They can be run with little or no change. */
 export const examples: Readonly<Record<string, readonly (readonly [does: string, line: string])[]>> = {
   annotate: [
     ["Annotate a Pod", "kubectl annotate pod web-1 note='to be looked at'"],

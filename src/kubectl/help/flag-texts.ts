@@ -1,4 +1,6 @@
-/** What a flag does, by its name, and its value where it is not said, if that says more than nothing. One a line: name, `=value`, text. */
+/**
+ * The help text of each flag, one per line: the name, `=default` if there is a meaningful default, and the description.
+ */
 const table = `
 address =localhost Addresses to listen on
 aggregation-rule Aggregate the rules of ClusterRoles with these labels

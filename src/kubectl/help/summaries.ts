@@ -1,4 +1,4 @@
-/** What a command does, in one line, and what follows its name. The words are our own. */
+/** A command's one-line description and its argument syntax. The wording is our own. */
 interface Summary {
   readonly does: string
   readonly args?: string
@@ -122,7 +122,7 @@ export const summaries: Readonly<Record<string, Summary>> = {
   wait: { does: "Wait until resources meet a condition", args: `${objects} --for=CONDITION` },
 }
 
-/** The commands by what one wants, in kubectl's own order. What stands nowhere comes last. */
+/** The command groups of the help, in kubectl's order. Commands in no group are listed last. */
 export const chapters: readonly (readonly [title: string, names: readonly string[]])[] = [
   ["Basic Commands (Beginner)", ["create", "expose", "run", "set"]],
   ["Basic Commands (Intermediate)", ["explain", "get", "edit", "delete"]],

@@ -9,17 +9,17 @@ import { examples } from "./examples.ts"
 const run = (line: string): ReturnType<typeof runAgainst> =>
   runAgainst({ argv: splitWords(line) ?? [] }, stillStore([]), instant(0))
 
-describe("how kubectl is used", () => {
-  test.each(commands.map(({ name }) => name))("%s explains itself", (name) => {
+describe("kubectl help and usage", () => {
+  test.each(commands.map(({ name }) => name))("%s --help prints its usage", (name) => {
     const { stdout, exit } = run(`${name} --help`)
     expect(exit).toBe(0)
     expect(stdout).toContain(`Usage:\n  kubectl ${name} `)
     expect(stdout.split("\n")[0]).toMatch(/^[A-Z].*\.$/)
-    // Every flag says what it does.
+    // Every flag has a description.
     expect(stdout).not.toMatch(/^ +\.$/m)
   })
 
-  test("kubectl alone lists its commands, and a group its own", () => {
+  test("kubectl without arguments lists its commands, and a group lists its subcommands", () => {
     expect(run("").stdout).toMatch(/^Basic Commands \(Beginner\):\n(?: {2}\S+ +[A-Z].*\n){4}\n/m)
     for (const { name } of commands) expect(run("").stdout).toContain(`\n  ${name.split(" ")[0]} `)
     expect(run("rollout -h").stdout).toMatch(/^Available Commands:\n(?: {2}\S+ +[A-Z].*\n){6}\n/m)
@@ -31,7 +31,7 @@ describe("how kubectl is used", () => {
     expect(run("options").stdout).toContain("-n, --namespace=''")
   })
 
-  test("examples are lines that kubectl reads", () => {
+  test("examples use only supported commands and flags", () => {
     for (const [name, some] of Object.entries(examples)) {
       for (const [, line] of some) {
         expect(line).toMatch(new RegExp(`^kubectl ${name}\\b`))

@@ -17,7 +17,7 @@ export function commandHelp({ name, aliases = [], flags }: Command, commands: re
   return `${does}.\n\n${also}${shown === "" ? "" : `Examples:\n${shown}\n`}${below.length === 0 ? "" : chapterText("Available Commands", below)}${options}Usage:\n  kubectl ${name}${args === "" ? "" : ` ${args}`} [options]\n\n${optionsHint}`
 }
 
-/** `kubectl rollout`, or `kubectl` with no words behind it. */
+/** The help for a group such as `kubectl rollout`, or for `kubectl` without arguments. */
 export function groupHelp(group: string, commands: readonly Command[]): string {
   const names = membersOf(group, commands)
   const said = group === "" ? "kubectl" : `kubectl ${group}`
@@ -26,7 +26,7 @@ export function groupHelp(group: string, commands: readonly Command[]): string {
   return `${lead}.\n\n${listed}Usage:\n  ${said} ${group === "" ? "[flags]" : "SUBCOMMAND"} [options]\n\nUse "${said} <command> --help" for more information about a given command.\n${optionsHint}`
 }
 
-/** The commands whose names go on from these words, by one word more. */
+/** The direct subcommands of a group. */
 function membersOf(group: string, commands: readonly Command[]): readonly string[] {
   const depth = group === "" ? 1 : group.split(" ").length + 1
   return [

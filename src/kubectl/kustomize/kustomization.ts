@@ -101,7 +101,7 @@ export interface Kustomization {
 
 export const kustomizationFileNames = ["kustomization.yaml", "kustomization.yml", "Kustomization"] as const
 
-/** What a field may hold. Type names are Go's, because Kustomize's messages show them. */
+/** The allowed shape of a field. Type names are Go's, because Kustomize's messages show them. */
 type Shape = "string" | "bool" | "int64" | "pairs" | "any" | "not simulated" | readonly [Shape] | Struct
 
 interface Struct {

@@ -4,7 +4,7 @@ import { absolutePath, pathFrom } from "../../command-kit/paths.ts"
 
 /** The directory of a kustomization, from which its files are read. */
 export interface Root {
-  /** As it is opened. */
+  /** The path that is used to open it. */
   readonly path: string
   readonly absolute: string
   /** Whether files outside it are refused, which is the default of `--load-restrictor`. */

@@ -1,7 +1,7 @@
 import { byText } from "../../api/go-json.ts"
 import { idOf, type Resource, type ResourceId } from "./resource.ts"
 
-/** What other objects depend on comes first, and webhooks, which could refuse them, come last. */
+/** Kinds that other objects depend on come first. Webhooks, which could reject objects, come last. */
 const firstKinds = [
   "Namespace",
   "ResourceQuota",

@@ -52,7 +52,7 @@ export const allIds = (resource: Resource): readonly ResourceId[] => [...resourc
 export const idText = ({ group, version, kind, namespace, name }: ResourceId): string =>
   `${kind || "[noKind]"}.${version || "[noVer]"}.${group || "[noGrp]"}/${name || "[noName]"}.${namespace || "[noNs]"}`
 
-/** Kustomize asks no server, so it takes every kind that it does not know to be namespaced. */
+/** Kustomize does not contact a server, so it assumes that every unknown kind is namespaced. */
 export const isClusterScoped = ({ group, kind }: ResourceId): boolean =>
   kind === "APIService" ||
   compiledTypes.all.some((type) => type.kind === kind && type.group === group && !type.namespaced)

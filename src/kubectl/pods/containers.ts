@@ -2,10 +2,10 @@ import { goQuote } from "../../api/go-text.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { refuse } from "../../command-kit/errors.ts"
 
-/** The container that commands take where none is said. */
+/** Names the container that commands use if none is specified. */
 const defaultAnnotation = "kubectl.kubernetes.io/default-container"
 
-/** All of them as messages list them: those that are not regular say what they are. */
+/** Lists a Pod's containers for messages, marking init and ephemeral ones. */
 function listed({ spec }: Pod): string {
   const named = (list: readonly { readonly name: string }[] | undefined, sort: string): readonly string[] =>
     (list ?? []).map(({ name }) => name + sort)
@@ -16,19 +16,22 @@ function listed({ spec }: Pod): string {
   ].join(", ")
 }
 
-/** In the order in which they start. */
+/** The names of a Pod's containers, in start order. */
 export const containerNames = ({ spec }: Pod): readonly string[] =>
   [spec.initContainers, spec.containers, spec.ephemeralContainers].flatMap((list) =>
     (list ?? []).map(({ name }) => name),
   )
 
-/** A container of that name; where there is none the command ends. */
+/** Returns `name` if the Pod has such a container, and throws otherwise. */
 export function containerNamed(pod: Pod, name: string, lead = ""): string {
   if (containerNames(pod).includes(name)) return name
   throw refuse(`${lead}container ${name} is not valid for pod ${pod.metadata.name} out of: ${listed(pod)}`)
 }
 
-/** The one that is meant where none is said, and what is said about that. Upstream: podcmd.FindOrDefaultContainerByName. */
+/**
+ * The container to use if none is specified, and the notice to print about that choice. Upstream:
+ * podcmd.FindOrDefaultContainerByName.
+ */
 export function defaultContainer(pod: Pod): {
   readonly name: string
   readonly annotated: boolean

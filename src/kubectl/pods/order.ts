@@ -1,6 +1,6 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 
-/** Negative where the first is to be preferred. */
+/** Compares two Pods. Negative if the first is preferred. */
 export type Order = (a: Pod, b: Pod) => number
 
 const isReady = (pod: Pod): boolean => readySince(pod) !== undefined
@@ -11,12 +11,15 @@ const phases: Readonly<Record<string, number>> = { Running: 0, Unknown: 1, Pendi
 const restarts = ({ status }: Pod): number =>
   Math.max(0, ...(status.containerStatuses ?? []).map(({ restartCount }) => restartCount))
 const flags = (a: boolean, b: boolean): number => Number(b) - Number(a)
-/** The earlier first, and what has no time last. */
+/** Earlier times sort first, and missing times last. */
 const times = (a: string | undefined, b: string | undefined): number =>
   a === b ? 0 : a === undefined ? 1 : b === undefined || a < b ? -1 : 1
 const phase = ({ status }: Pod): number => phases[status.phase ?? ""] ?? 0
 
-/** Which Pod's log says most: on a node, running, ready, for long, restarted often, old. Upstream: podutils.ByLogging. */
+/**
+ * Prefers the Pod with the most useful log: scheduled, running, ready, ready for longest, most restarts, oldest.
+ * Upstream: podutils.ByLogging.
+ */
 export const byLogging: Order = (a, b) =>
   flags(Boolean(a.spec.nodeName), Boolean(b.spec.nodeName)) ||
   phase(a) - phase(b) ||
@@ -25,7 +28,7 @@ export const byLogging: Order = (a, b) =>
   restarts(b) - restarts(a) ||
   times(a.metadata.creationTimestamp ?? undefined, b.metadata.creationTimestamp ?? undefined)
 
-/** Which Pod is worth entering most. Upstream: podutils.ActivePods, from its end. */
+/** Prefers the best Pod to exec into or attach to. Upstream: podutils.ActivePods, reversed. */
 export const byActivity: Order = (a, b) =>
   flags(Boolean(a.spec.nodeName), Boolean(b.spec.nodeName)) ||
   phase(a) - phase(b) ||

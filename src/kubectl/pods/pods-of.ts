@@ -13,7 +13,7 @@ import { named, type Target } from "../targets.ts"
 import { pause } from "../waiting.ts"
 import { byActivity, type Order } from "./order.ts"
 
-/** How long a command waits until there is a Pod at all. */
+/** How long a command waits for a Pod to exist. */
 export const podRunningTimeoutFlag: Flag = { name: "pod-running-timeout", type: "duration" }
 
 export function podRunningTimeout({ flags }: Call, usual: Micros): Micros {
@@ -22,7 +22,7 @@ export function podRunningTimeout({ flags }: Call, usual: Micros): Micros {
   return timeout
 }
 
-/** The object that `POD` or `TYPE/NAME` means. */
+/** Fetches the object named by `POD` or `TYPE/NAME`. */
 export function* objectNamed(call: Call, word: string): Run<{ readonly target: Target; readonly attempt: Attempt }> {
   const what = yield* named(call, word.includes("/") ? [word] : ["pods", word])
   const [target] = what.type === "objects" ? what.objects : []
@@ -30,7 +30,7 @@ export function* objectNamed(call: Call, word: string): Run<{ readonly target: T
   return { target, attempt: yield* call.client.get(target.kind, target.namespace, target.name) }
 }
 
-/** The Pod that `POD` means, or the one of a workload that is worth entering most. */
+/** Resolves `POD` to that Pod, or `TYPE/NAME` to the workload's most active Pod. */
 export function* podMeant(call: Call, word: string): Run<Pod> {
   const timeout = podRunningTimeout(call, seconds(60))
   const { target, attempt } = yield* objectNamed(call, word)
@@ -40,7 +40,10 @@ export function* podMeant(call: Call, word: string): Run<Pod> {
   return best as Pod
 }
 
-/** The Pods that an object selects, the best first; waits for one where there is none. Upstream: polymorphichelpers.GetPodList. */
+/**
+ * The Pods that an object selects, sorted by `order`. Waits for one if there are none. Upstream:
+ * polymorphichelpers.GetPodList.
+ */
 export function* podsOf(
   call: Call,
   { kind, namespace }: Target,
@@ -60,7 +63,7 @@ export function* podsOf(
 
 const pods = { group: "", version: "v1", plural: "pods", namespaced: true } as const
 
-/** All Pods of a namespace that a selector takes. */
+/** Lists the Pods in a namespace that match a label selector. */
 export function* podsWith(
   call: Call,
   namespace: string,
@@ -100,7 +103,7 @@ function* firstPod(
   return undefined
 }
 
-/** Which Pods belong to an object; or why there is no telling. Upstream: polymorphichelpers.SelectorsForObject. */
+/** The selector for an object's Pods, or an error message. Upstream: polymorphichelpers.SelectorsForObject. */
 function selectorOf(
   kind: string,
   { metadata, spec }: ApiObject & { readonly spec?: { readonly selector?: unknown } },

@@ -7,14 +7,14 @@ import { CommandError, refuse } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
 import { containerNamed, defaultContainer } from "./containers.ts"
 
-/** Whether what is typed here is read there, and whether as from a terminal. */
+/** The flags that forward standard input to a container and allocate a TTY. */
 export const terminalFlags: readonly Flag[] = [
   { name: "stdin", short: "i", type: "bool" },
   { name: "tty", short: "t", type: "bool" },
   { name: "quiet", short: "q", type: "bool" },
 ]
 
-/** Whom one speaks with: a command that is run for that, or the container's own process. */
+/** The remote process of a session: a new command (exec) or the container's main process (attach). */
 export interface Partner {
   readonly pod: Pod
   readonly container: string
@@ -26,7 +26,10 @@ export interface Partner {
 
 const pods = { group: "", version: "v1", plural: "pods", namespaced: true } as const
 
-/** Speaks with a process in a container, prints what it says or adds its standard output to `captured`, and gives the code with which it ends. */
+/**
+ * Streams to and from a process in a container and returns its exit code. Prints its output, or appends its standard
+ * output to `captured`.
+ */
 export function* converse(
   call: Call,
   { pod, container, subresource, argv, stdin, tty }: Partner,
@@ -55,7 +58,7 @@ export function* converse(
   return end.code
 }
 
-/** The container that `-c` names, or the one that is meant without it. */
+/** The container that `-c` names, or the default container. */
 export function* containerMeant({ flags }: Call, pod: Pod, lead = ""): Run<string> {
   const asked = flags.text("container")
   if (asked !== "") return containerNamed(pod, asked, lead)
@@ -64,7 +67,7 @@ export function* containerMeant({ flags }: Call, pod: Pod, lead = ""): Run<strin
   return containerNamed(pod, name, lead)
 }
 
-/** Whether what one types comes from a terminal: what is piped does not. */
+/** Whether standard input is a terminal rather than a pipe. */
 export function* hasTerminal({ stdin, flags }: Call): Run<boolean> {
   if (stdin === undefined) return true
   if (!flags.bool("quiet")) yield* complain("Unable to use a TTY - input is not a terminal or the right kind of file\n")

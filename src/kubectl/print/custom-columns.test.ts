@@ -23,7 +23,7 @@ describeTable("printers-text", (cases) => {
     if (expectedColumns)
       expect(columns).toEqual(expectedColumns.map(({ FieldSpec: path, Header: header }) => ({ header, path })))
   })
-  test.each(casesOf(cases, "TestNewColumnPrinterFromTemplate"))("reads columns of a file: $case", ({ value }) => {
+  test.each(casesOf(cases, "TestNewColumnPrinterFromTemplate"))("reads columns from a file: $case", ({ value }) => {
     expect(() => columnsOfFile(valueOf(value).spec)).toThrow(ColumnsError)
   })
   test.each(casesOf(cases, "TestColumnPrint"))("prints $id", ({ value }) => {
@@ -46,7 +46,7 @@ describeTable("printers-text", (cases) => {
   })
 })
 
-test("columns of a file stand below their headers", () => {
+test("pairs each path in a columns file with the header above it", () => {
   expect(columnsOfFile("NAME  KIND\n.metadata.name {.kind}\n")).toEqual([
     { header: "NAME", path: "{.metadata.name}" },
     { header: "KIND", path: "{.kind}" },

@@ -10,7 +10,7 @@ export interface CustomColumn {
   readonly path: string
 }
 
-/** Why columns or a path can't be read, in kubectl's words. */
+/** An invalid column spec or path, with kubectl's error message. */
 export class ColumnsError extends Error {}
 
 /** Reads "NAME:.metadata.name,IMAGE:.spec.containers[*].image". */
@@ -23,7 +23,7 @@ export function columnsOfSpec(spec: string): readonly CustomColumn[] {
   })
 }
 
-/** Reads a file of two lines: headers, and below them paths. */
+/** Parses a file of two lines: the headers, then the paths. */
 export function columnsOfFile(text: string): readonly CustomColumn[] {
   const [first = [], second] = text
     .replace(/\n$/, "")
@@ -44,7 +44,7 @@ export function columnsOfFile(text: string): readonly CustomColumn[] {
   return first.map((header, i) => ({ header, path: relaxedPath(second[i] as string) }))
 }
 
-/** A path in braces, as JSONPath has it, of one with or without braces and a dot at its beginning. */
+/** Normalizes a path, whose braces and leading dot are optional, to a JSONPath expression. */
 export function relaxedPath(path: string): string {
   if (path === "") return path
   const [, braced, bare] = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/.exec(path) ?? []
@@ -56,7 +56,7 @@ export function relaxedPath(path: string): string {
   return `{.${inner}}`
 }
 
-/** Objects in these columns; what goes wrong comes after the lines before it. */
+/** Formats objects in custom columns. On an error, returns it with the lines produced so far. */
 export function customTable(
   columns: readonly CustomColumn[],
   objects: readonly Json[],

@@ -1,2 +1,5 @@
-/** A text that a terminal shows rather than obeys. Upstream: cli-runtime's EscapeTerminal. */
+/**
+ * Escapes control characters, so that a terminal displays them instead of interpreting them. Upstream: cli-runtime's
+ * EscapeTerminal.
+ */
 export const escapeTerminal = (text: string): string => text.replaceAll("\x1b", "^[").replaceAll("\r", "\\r")

@@ -17,7 +17,7 @@ function map(value: JsonObject, depth: number): string {
   return `{\n${keys.map((key) => `${indentOf(depth + 1)}${needsQuotes(key) ? `"${escaped(key, "\\n")}"` : key}: ${text(value[key] as Json, depth + 1)},\n`).join("")}${indentOf(depth)}}`
 }
 
-/** Lists of lists and maps begin on their line. */
+/** In a list of lists or maps, the first item starts on the same line as the bracket. */
 function list(items: readonly Json[], depth: number): string {
   if (items.length === 0) return "[]"
   if (items.every((item) => typeof item === "object" && item !== null))
@@ -25,12 +25,12 @@ function list(items: readonly Json[], depth: number): string {
   return `[\n${items.map((item) => `${indentOf(depth + 1)}${text(item, depth + 1)},\n`).join("")}${indentOf(depth)}]`
 }
 
-/** A text of several lines is set line by line, folded. */
+/** A multi-line string is written line by line, with folded line breaks. */
 function quoted(value: string, depth: number): string {
   if (!value.includes("\n")) return `"${escaped(value, "\\n")}"`
   const ends = value.endsWith("\n")
   const lines = (ends ? value.slice(0, -1) : value).split("\n")
-  // A line's own blanks at its beginning are escaped; others are set in by one to stand below them.
+  // Leading whitespace is escaped with a backslash. Other lines are indented by one space to stay aligned.
   const set = lines.map(
     (line, i) =>
       `${indentOf(depth)}${/^\s/u.test(line) ? "\\" : " "}${escaped(line, "")}${i < lines.length - 1 || ends ? "\\n" : ""}\\\n`,
@@ -70,7 +70,7 @@ function escaped(value: string, newline: string): string {
   }).join("")
 }
 
-/** Whether a key would be read as something else than this text. */
+/** Whether an unquoted key would be parsed as something other than this string. */
 const needsQuotes = (key: string): boolean =>
   !/^[\p{L}\p{N}_](?:[\p{L}\p{N}_./-]*[\p{L}\p{N}_])?$/u.test(key) || isRead(key)
 

@@ -17,7 +17,7 @@ describeTable("printers-text", (cases) => {
   })
 })
 
-test("numbers in names count as numbers, and what has no such field comes first", () => {
+test("sorts numbers in names numerically, and objects without the field first", () => {
   const items = ["pod-10", "pod-9", "pod-1a"].map((name) => ({ metadata: { name } }))
   expect(sortedBy([...items, { metadata: {} }], ".metadata.name")).toEqual([
     { metadata: {} },
@@ -25,7 +25,7 @@ test("numbers in names count as numbers, and what has no such field comes first"
   ])
 })
 
-test("a path that can't be read is no order", () => {
+test("reports an invalid path", () => {
   expect(sortedBy([{}, {}], "{.x")).toEqual({
     problem:
       "unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'",

@@ -6,7 +6,10 @@ import { byText } from "../../api/go-json.ts"
 import { JsonPath } from "../../api/jsonpath/evaluate.ts"
 import { JsonPathError } from "../../api/jsonpath/nodes.ts"
 
-/** Objects in the order of what a path finds in them, those first in which it finds nothing; or why they have none. Upstream: kubectl's SortObjects. */
+/**
+ * Sorts objects by the value at a JSONPath, those without a value first. Returns a problem if they cannot be sorted.
+ * Upstream: kubectl's SortObjects.
+ */
 export function sortedBy<T>(objects: readonly T[], path: string): readonly T[] | { readonly problem: string } {
   if (objects.length < 2) return objects
   try {
@@ -35,7 +38,7 @@ function compare(a: Json | undefined, b: Json | undefined): number {
   return left && right ? compareQuantity(left, right) : natural(a, b)
 }
 
-/** Numbers in texts count as numbers: "pod-2" is before "pod-10". */
+/** Compares digit runs numerically: "pod-2" sorts before "pod-10". */
 function natural(a: string, b: string): number {
   const [left, right] = [runs(a), runs(b)]
   for (const [i, one] of left.entries()) {

@@ -6,7 +6,7 @@ import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 import { shownName } from "../output.ts"
 import { tableStyle, tabulate } from "../../command-kit/tabwriter.ts"
 
-/** A Table of meta.k8s.io/v1, as far as it is shown. */
+/** The parts of a meta.k8s.io/v1 Table that are printed. */
 export interface Table {
   readonly columns: readonly { readonly name: string; readonly priority: number }[]
   readonly rows: readonly Row[]
@@ -22,19 +22,19 @@ export interface TableOptions {
   readonly namespaces: boolean
   readonly kinds: boolean
   readonly headers: boolean
-  /** All labels in a column. */
+  /** Whether to add a column with all labels. */
   readonly labels: boolean
   /** Labels with a column of their own. */
   readonly labelColumns: readonly string[]
 }
 
-/** What is asked for where a table is to be shown; servers that print none give the objects. */
+/** The Accept header for tables. A server that does not print tables returns the objects instead. */
 export const tableType = [
   ...["v1", "v1beta1"].map((version) => `application/json;as=Table;v=${version};g=meta.k8s.io`),
   "application/json",
 ].join(",")
 
-/** A server's answer as a table. Objects of servers that print none show their name and age. */
+/** Converts a response to a table. Plain objects get name and age columns. */
 export function tableIn(body: Json, now: Instant): Table {
   const { kind, columnDefinitions, rows, items } = body as JsonObject
   if (kind === "Table")
@@ -55,11 +55,11 @@ export function tableIn(body: Json, now: Instant): Table {
   }
 }
 
-/** What a row's object is called, and where it is. */
+/** The metadata of a row's object. */
 export const metadataOf = (object: Json): Partial<ObjectMeta> =>
   isObject(object) && isObject(object["metadata"]) ? (object["metadata"] as Partial<ObjectMeta>) : {}
 
-/** A table of objects of one kind as `kubectl get` shows it. What follows it has at least the widths that are `remembered`. */
+/** Formats a table of one kind as `kubectl get` does. `minWidths` carries the column widths over to later calls. */
 export function tableText(
   kind: GroupKind,
   { columns, rows }: Table,
@@ -95,7 +95,7 @@ export function tableText(
 /** "topology.kubernetes.io/zone" → "ZONE". */
 const labelHeader = (label: string): string => (label.split("/").at(-1) ?? label).toUpperCase()
 
-/** A cell ends at its first line. Upstream: printTable. */
+/** Truncates a cell after its first line. Upstream: printTable. */
 function cellText(cell: Json): string {
   const text = typeof cell === "string" ? cell : cell === null ? "" : JSON.stringify(cell)
   const end = text.search(/[\f\n\r]/)
