@@ -79,5 +79,8 @@ test("the installed package runs lessons, scenarios and the swarm", () => {
   expect(orrery(project, "scenario", "run", `${scenario}.yaml`, "--with", `${scenario}.solution.yaml`)).toContain(
     "1 of 1 passed",
   )
+  const drill = "node_modules/orrery/lessons/scenarios/no-endpoints.yaml"
+  const releasedResult = resolve("e2e/compat/5dc9d231/results/no-endpoints.json")
+  expect(orrery(project, "scenario", "grade", drill, releasedResult, "--csv")).toContain(",ok,passed,10,10,")
   expect(orrery(project, "swarm", "--seeds", "1")).toContain("1 of 1 seeds passed")
 })

@@ -26,7 +26,7 @@ export function builtinScenarios(name?: string): readonly Scenario[] {
 }
 
 /** Every released version of a built-in scenario. */
-export function releasedVersions(name: string): readonly ReleasedScenario[] {
+function releasedVersions(name: string): readonly ReleasedScenario[] {
   return readdirSync(archiveDirectory).flatMap((release) => {
     const file = join(archiveDirectory, release, `${name}.json`)
     if (!existsSync(file)) return []
