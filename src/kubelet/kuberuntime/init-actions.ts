@@ -99,3 +99,12 @@ const unknown = (container: Container, { id }: RuntimeContainer): Kill => ({
   message: 'Init container is in "unknown" state, try killing it before restart',
   reason: "Unknown",
 })
+
+/**
+ * Leaves out the containers of earlier sandboxes, so that every init container runs again in a new one, as after a reboot.
+ * Upstream removes the old init containers instead (purgeInitContainers).
+ */
+export function inCurrentSandbox({ sandboxes, containers }: RuntimePod): RuntimePod {
+  const since = sandboxes[0]?.createdAt ?? 0
+  return { sandboxes, containers: containers.filter(({ createdAt }) => createdAt >= since) }
+}

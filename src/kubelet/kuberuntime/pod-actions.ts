@@ -1,5 +1,5 @@
 import type { Container, Pod } from "../../api/kinds/core/pod/types.ts"
-import { initActions } from "./init-actions.ts"
+import { inCurrentSandbox, initActions } from "./init-actions.ts"
 import { sandboxChange } from "../status/pod-conditions.ts"
 import type { Knowledge, PodActions } from "./pod-plan.ts"
 import {
@@ -43,7 +43,7 @@ export function podActions(
   pod.spec.ephemeralContainers?.forEach(({ name }, i) => {
     if (!latest(runtime, name)) actions.ephemeralToStart.push(i)
   })
-  const hasInitialized = initActions(pod, runtime, know, actions)
+  const hasInitialized = initActions(pod, inCurrentSandbox(runtime), know, actions)
   if (actions.killPod || !hasInitialized) return actions
   const kept = pod.spec.containers.filter((container, i) => regular(pod, runtime, know, actions, container, i)).length
   if (kept === 0 && actions.toStart.length === 0) {
