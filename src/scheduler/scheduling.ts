@@ -28,6 +28,7 @@ import {
 } from "./queue.ts"
 import type { Preparing, SchedulerState } from "./scheduler-state.ts"
 import { happen, look, podOf, rules } from "./watching.ts"
+import { checkPlacement, checkQueue } from "./invariants.ts"
 
 /** What one decision takes; the next must wait for it. Real ones take 0.2 to 2 ms, the more the larger the cluster. */
 const decisionMicros = millis(0.5)
@@ -64,6 +65,7 @@ export function work(state: SchedulerState, context: Context): void {
     if (!entry) break
     let decided = false
     context.onBehalf(entry.trigger, () => (decided = place(state, context, entry)))
+    if (context.strict) checkQueue(queue, state.cluster)
     if (decided) state.freeAt = (context.now + decisionMicros) as Micros
   }
   arm(state, context)
@@ -141,6 +143,7 @@ function bind(state: SchedulerState, context: Context, pod: Pod, node: string): 
   const { uid = "", namespace = "", name } = pod.metadata
   const key = `${namespace}/${name}`
   const before = defaultProfile.plugins.flatMap((plugin) => plugin.preBind?.(pod, node, look(state)) ?? [])
+  if (context.strict) checkPlacement(look(state), pod, node)
   assume(state.cluster, pod, node)
   if (before.length === 0) return sendThere(state, context, pod, { key, node })
   announce(state, context, pod, node)

@@ -11,6 +11,7 @@ import { mayHelp, nodeActions, podActions } from "./happenings.ts"
 import { defaultProfile } from "./profile.ts"
 import { enter, leave, refresh, wake, type QueueRules } from "./queue.ts"
 import type { SchedulerState } from "./scheduler-state.ts"
+import { checkNodeInfo } from "./invariants.ts"
 
 const { plugins, schedulerName } = defaultProfile
 
@@ -96,6 +97,7 @@ function onPod(state: SchedulerState, context: Context, before: Pod | undefined,
   if (after?.spec.nodeName) onPlaced(state, context, before, after)
   else if (after) onUnplaced(state, context, before, after)
   else if (before) onGone(state, context, before)
+  if (context.strict) checkNodeInfo(state.cluster, (after ?? before)?.spec.nodeName ?? "")
 }
 
 function onPlaced(state: SchedulerState, context: Context, before: Pod | undefined, after: Pod): void {

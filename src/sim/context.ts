@@ -102,6 +102,10 @@ export class Running implements Context {
     return this.owner.incarnation
   }
 
+  get strict(): boolean {
+    return this.#kernel.setup.strict === true
+  }
+
   get fabric(): State {
     return this.#kernel.fabric
   }

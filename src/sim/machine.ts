@@ -47,7 +47,7 @@ export interface Setup {
   readonly owns?: (host: HostId) => boolean
   /** Nobody will ask for the hash of its history, and none is kept: a good part of what an event costs. */
   readonly unhashed?: true
-  /** Freezes every body as it is sent: tests turn it on to catch what changes a message after sending. */
+  /** Freezes every message as it is sent, and makes components assert their invariants. On in tests and the swarm. */
   readonly strict?: boolean
 }
 

@@ -126,6 +126,8 @@ export interface Context {
   readonly processes: readonly ProcessFacts[]
   /** Wall time of the epoch, in microseconds since 1970. */
   readonly epochMicros: number
+  /** Whether components assert their invariants. The checks only read, so a history is the same either way. */
+  readonly strict: boolean
   readonly switches: Switches
   /** Every machine that there ever was, in order: host 1 first. */
   readonly machines: readonly { readonly spec: HostSpec; readonly removed: boolean }[]

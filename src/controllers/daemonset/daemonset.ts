@@ -28,6 +28,7 @@ import { snapshot } from "../revisions.ts"
 import { hashLabel, hashOf, historyOf, kind, mended, outdated, type History } from "./history.ts"
 import { affinityTo, tolerationsOf, verdictOn } from "./placement.ts"
 import { fleetOf, labelsOf, manage, roll, statusOf, type Fleet, type Moves } from "./pods.ts"
+import { checkDaemonSetWrites } from "./invariants.ts"
 
 /** Pods made, and Pods deleted, in one go. */
 const burst = 250
@@ -58,6 +59,7 @@ export const daemonSet: Controller = {
       ...wantedBy("daemonSets", view, seen.object, seen.before),
     ]
   },
+  checkWrites: checkDaemonSetWrites,
   reconcile(key, view) {
     const set = view.get<DaemonSet>("daemonSets", key)
     if (!set) return { ...settled, remember: { [key]: null, [closedKey(key)]: null } }

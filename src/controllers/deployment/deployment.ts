@@ -43,6 +43,7 @@ import {
   wasScaled,
 } from "./revisions.ts"
 import { growNew, rescale, shrinkOld, sizeOf, wantedBy, type Resize } from "./sizes.ts"
+import { checkDeploymentWrites } from "./invariants.ts"
 
 /** A Deployment and its ReplicaSets. */
 interface Rollout {
@@ -78,6 +79,7 @@ export const deployment: Controller = {
       (woken) => view.get<Deployment>("deployments", woken)?.spec?.strategy?.type === "Recreate",
     )
   },
+  checkWrites: checkDeploymentWrites,
   reconcile(key, view) {
     const found = view.get<Deployment>("deployments", key)
     if (!found) return settled

@@ -27,6 +27,7 @@ import type { Changes, Draft } from "./changes.ts"
 import { hashOf, type Endpoint } from "./endpoint.ts"
 import { groupsOf } from "./groups.ts"
 import { changesOf, manager, serviceLabel } from "./slices.ts"
+import { checkEndpointSliceWrites } from "./invariants.ts"
 
 /**
  * The EndpointSlice controller: where a Service's Pods can be reached, a hundred to a slice. Woken by Services; by Pods whose address,
@@ -55,6 +56,7 @@ export const endpointSlice: Controller = {
           .by<Pod>("pods", "node", seen.key)
           .flatMap((pod) => servicesConcerned({ object: pod, before: undefined }, view))
   },
+  checkWrites: checkEndpointSliceWrites,
   reconcile(key, view) {
     const service = view.get<Service>("services", key)
     if (!service) return { ...settled, remember: { [key]: null } }

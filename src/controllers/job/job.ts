@@ -35,6 +35,7 @@ import {
   type Scene,
 } from "./sync.ts"
 import { ended, track, withCondition, type Status } from "./tracking.ts"
+import { checkJobWrites } from "./invariants.ts"
 
 /** What is remembered of a Job's failures, and the Pods that are in that count already. */
 interface Memory extends Failures {
@@ -71,6 +72,7 @@ export const job: Controller = {
           : []
         : [...ownersOf("jobs", kind.kind, view, before, object), ...wantedBy("jobs", view, object, before)],
   },
+  checkWrites: checkJobWrites,
   reconcile(key, view) {
     if (key.startsWith(orphan)) return letGo(key.slice(orphan.length), view)
     const own = view.get<Job>("jobs", key)

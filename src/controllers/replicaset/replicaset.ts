@@ -24,6 +24,7 @@ import { claim, managedBy, ownersOf, wantedBy, type Managing } from "../ownershi
 import { filtersOf } from "./filters.ts"
 import { byWorth, isActive, nextAvailability, type Ranked } from "./pods.ts"
 import { isCurrent, statusOf, type Status } from "./status.ts"
+import { checkReplicaSetWrites } from "./invariants.ts"
 
 /** Of which kind the owners are, where they are seen, and whose account speaks for them. */
 interface Owners {
@@ -68,6 +69,7 @@ function controllerOver(name: string, { kind, source: own, account }: Owners): C
       if (source === own) return [key]
       return [...ownersOf(own, kind.kind, view, before, object), ...wantedBy(own, view, object, before)]
     },
+    checkWrites: checkReplicaSetWrites(own),
     reconcile: (key, view) => reconcile(key, view, own),
   }
 }

@@ -257,6 +257,8 @@ export interface Controller {
   /** What to remember from the first whole look, before any key is worked on. */
   readonly begin?: (view: View) => Readonly<Record<string, unknown>>
   readonly reconcile: (key: string, view: View) => Plan
+  /** Asserts what must hold for the writes of any plan, given the view that it was made from. Called in strict runs only. */
+  readonly checkWrites?: (key: string, view: View, writes: readonly Write[]) => void
 }
 
 /** Evidence names so many of the objects that were read, and no more. */

@@ -43,6 +43,7 @@ import {
   type Write,
 } from "./contract.ts"
 import { accountUser } from "../../api/rbac/policy.ts"
+import { checkExpectations, checkPlan } from "./invariants.ts"
 
 /** A controller at work. */
 export interface Working {
@@ -167,6 +168,7 @@ export function onAnswer(shop: Workshop, context: Context, controller: Controlle
   const held = working.held.get(key)
   if (!held) return
   const after = afterAnswer(shop, context, controller, held, write, heard)
+  if (context.strict) checkExpectations(key, after.unanswered)
   working.held.set(key, after)
   const { done, refused, keep } = write
   if (after.moot) working.memory.set(closedKey(key), true)
@@ -353,6 +355,7 @@ function carryOut(
   also: readonly EventId[],
   plan: Plan,
 ): void {
+  if (context.strict) checkPlan(controller, key, viewOf(shop, context, working), plan, working.held.has(key))
   remember(working, plan.remember)
   for (const woken of plan.wake ?? []) add(working.queue, woken, context.cause)
   // When the time comes it is because of what was seen now: what did not come after it has no event of its own.

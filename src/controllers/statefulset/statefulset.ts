@@ -38,6 +38,7 @@ import {
 } from "./members.ts"
 import { isLeaving, isOthers, ownersFor } from "./retention.ts"
 import { movesOf, revisionFor, statusOf, type Company, type Moves, type Status } from "./rollout.ts"
+import { checkStatefulSetWrites } from "./invariants.ts"
 
 /**
  * The StatefulSet controller: Pods with numbers, names and storage of their own, one after the other, replaced from the highest down when
@@ -59,6 +60,7 @@ export const statefulSet: Controller = {
       ...wantedBy("statefulSets", view, seen.object, seen.before),
     ]
   },
+  checkWrites: checkStatefulSetWrites,
   reconcile(key, view) {
     const set = view.get<StatefulSet>("statefulSets", key)
     if (!set) return { ...settled, remember: { [closedKey(key)]: null } }

@@ -56,6 +56,7 @@ import { hearObjects, isWaiting, knowsObjects, podsWith, stopWaiting } from "../
 import { reconcileSoon } from "../volumes/csi-volumes.ts"
 import { hearToken, isTokenTag } from "../volumes/tokens.ts"
 import { admittedPods, allocate, lastAllocation } from "../allocation/allocation.ts"
+import { checkAdmission } from "../invariants.ts"
 
 export function openPods(context: Context, name: string, asker: Asker): PodsState {
   const watched = { group: "", version: "v1", plural: "pods", namespaced: true, fieldSelector: `spec.nodeName=${name}` }
@@ -212,6 +213,7 @@ function come(state: KubeletState, context: Context, uid: string, pod: Pod): voi
     deleted: false,
   }
   const refusal = ending ? undefined : refusalOf(state, context, uid, pod)
+  if (context.strict && !ending && !refusal) checkAdmission(state, context, pod)
   if (!refusal) return wake(state, context, allocate(state, context, worker, pod))
   explain(context, pod, "kubelet/refused", { reason: refusal.reason, message: refusal.message })
   recordEvent(state, context, {

@@ -30,6 +30,7 @@ import { awaitMount } from "../volumes/retry-mounts.ts"
 import { fetchTokens } from "../volumes/tokens.ts"
 import { actuateResize, completeResize } from "../allocation/actuation.ts"
 import { imageVolumesOf } from "../volumes/image-volumes.ts"
+import { checkContainerStart } from "../invariants.ts"
 
 type Answer = { readonly now: unknown } | "later"
 
@@ -156,6 +157,7 @@ function onContainer(state: KubeletState, context: Context, flow: number, worker
       return callRuntime(state, context, flow, { type: "cri/CreateContainer", uid, container })
     }
     case "start": {
+      if (context.strict) checkContainerStart(pod, podIn(context.disk, uid), ask.container)
       const address = podIn(context.disk, uid).sandboxes[0]?.ip ?? ""
       return callRuntime(
         state,

@@ -17,6 +17,7 @@ import type { Said, Worker } from "../pod-workers/state.ts"
 import { probeView } from "../prober/prober.ts"
 import { podIn } from "../../containers/runtime/records.ts"
 import { servedPod } from "../static-pods/annotations.ts"
+import { checkStatusChange } from "../invariants.ts"
 
 interface WriteTag {
   readonly podWrite: "status" | "delete"
@@ -99,6 +100,7 @@ export function sayRefused(
 function say({ pods }: KubeletState, context: Context, uid: string, status: PodStatus): void {
   const had = pods.said.get(uid)
   if (had && equalJson(had.status as unknown as Json, status as unknown as Json)) return
+  if (context.strict && had) checkStatusChange(uid, had.status, status, podIn(context.disk, uid))
   const said: Said = { written: undefined, writtenRevision: "", ...had, status: deepFreeze(status) }
   pods.said.set(uid, Object.freeze(said))
   queue(pods, context, uid)

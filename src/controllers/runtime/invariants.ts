@@ -1,0 +1,15 @@
+// Invariants of the shared control loop. Checked in strict runs only.
+import { assert } from "../../base/assert.ts"
+import type { Controller, Plan, View } from "./contract.ts"
+
+/** Checks a plan before any of it is sent. `isHeld`: the key's previous writes are not yet all answered and observed. */
+export function checkPlan(controller: Controller, key: string, view: View, plan: Plan, isHeld: boolean): void {
+  assert(!isHeld, "a key was reconciled before its expectations were met", key)
+  if (plan.type !== "write" || !controller.checkWrites) return
+  const { writes, afterwards, stages = [] } = plan
+  controller.checkWrites(key, view, [...writes, ...(afterwards ? [afterwards] : []), ...stages.flat()])
+}
+
+export function checkExpectations(key: string, unanswered: number): void {
+  assert(unanswered >= 0, "a controller got more responses than it sent writes", key)
+}
