@@ -1,24 +1,35 @@
-import type { Micros } from "../base/time.ts"
-import { autoscaledNodesOf } from "./cloud.ts"
-import { Dice } from "./dice.ts"
-import type { Stroke } from "./stroke.ts"
+import { text } from "../base/json-path.ts"
+import { hostsOf } from "../cluster/hosts.ts"
+import type { Topology } from "../cluster/topology.ts"
+import type { HostSpec } from "../sim/types.ts"
+import { faultsEnd, faultsStart, type PlanStep } from "./plan-step.ts"
+import { Random } from "./random.ts"
+
+/** This worker is never removed, so that Pods always have a node, and disks have one in their zone. */
+export const permanentWorker = { name: "node-1", zone: "zone-a" } as const
 
 const changesMax = 3
 const zones = ["zone-a", "zone-b", "zone-c", "zone-d"]
 
-/** Machines that are added and taken away between two moments, in a cluster that begins with so many nodes. The first one stays: work needs a place. */
-export function machineChanges(seed: number, nodes: number, from: Micros, until: Micros): readonly Stroke[] {
-  const dice = new Dice(seed, "swarm/machines")
-  const moments = Array.from({ length: dice.below(changesMax + 1) }, () => from + dice.below(until - from)).toSorted(
-    (a, b) => a - b,
-  )
-  const there = Array.from({ length: nodes - 1 }, (_, i) => `node-${i + 2}`)
-  let named = nodes + autoscaledNodesOf(seed)
-  return moments.map((moment): Stroke => {
-    const at = moment as Micros
-    const leaver = dice.below(2) === 0 ? there.splice(dice.below(there.length), 1)[0] : undefined
-    if (leaver !== undefined) return { at, type: "machines", input: { type: "topology/remove-node", node: leaver } }
-    there.push(`node-${++named}`)
-    return { at, type: "machines", input: { type: "topology/add-node", zone: dice.one(zones) } }
-  })
+/** The machines with one of these roles that the cluster starts with. */
+export const machinesOf = (topology: Topology, ...roles: readonly string[]): readonly HostSpec[] =>
+  hostsOf(topology).filter(({ facts, spare }) => !spare && roles.includes(text(facts["role"])))
+
+export const machineNames = (topology: Topology, role: string): readonly string[] =>
+  machinesOf(topology, role).map(({ name }) => name)
+
+/** Adds and removes workers during the faults. */
+export function machineSteps(topology: Topology): readonly PlanStep[] {
+  const random = new Random(topology.seed, "machines")
+  const times = Array.from({ length: random.between(1, changesMax) }, () => random.time(faultsStart, faultsEnd))
+  const removable = machineNames(topology, "worker").filter((name) => name !== permanentWorker.name)
+  let lastNumber = topology.nodes + (topology.autoscaledNodes ?? 0)
+  return times
+    .toSorted((a, b) => a - b)
+    .map((at): PlanStep => {
+      const node = random.oneIn(2) ? removable.splice(random.below(removable.length), 1)[0] : undefined
+      if (node !== undefined) return { at, type: "topology", input: { type: "topology/remove-node", node } }
+      removable.push(`node-${++lastNumber}`)
+      return { at, type: "topology", input: { type: "topology/add-node", zone: random.pick(zones) } }
+    })
 }

@@ -1,6 +1,6 @@
-import { swarm } from "../../swarm/swarm.ts"
+import { swarm, type SwarmResult } from "../../swarm/swarm.ts"
 import type { Command } from "../command.ts"
-import { reportingErrors } from "../errors.ts"
+import { reasonOf, reportingErrors } from "../errors.ts"
 import { integerFlag, parseFlags, seedMax } from "../flags.ts"
 
 /** `orrery swarm`. */
@@ -12,7 +12,7 @@ export const swarmCommand: Command = {
   --seeds N    Number of seeds to run (default: 50)
   --from SEED  First seed (default: 1)
 
-Exits with 1 if a cluster does not recover.`,
+Exits with 1 if a cluster breaks an invariant or does not recover.`,
   run: (args) => reportingErrors("swarm", () => runSwarm(args)),
 }
 
@@ -25,13 +25,23 @@ function runSwarm(args: readonly string[]): number {
   const from = integerFlag("from", values.from, 0, seedMax - seeds)
   let passed = 0
   for (let seed = from; seed < from + seeds; seed++) {
-    const { problems, settledMicros, eventsHandled } = swarm(seed)
+    const { problems, recoveryMicros = 0, eventsHandled } = runSeed(seed)
     if (problems.length === 0) {
       passed++
-      const seconds = Math.round(settledMicros / 1e6)
+      const seconds = Math.round(recoveryMicros / 1e6)
       console.log(`seed ${seed}: recovered ${seconds} s after the faults (${eventsHandled} events)`)
     } else console.log(`seed ${seed}: ${problems.join("; ")}\n  To reproduce: orrery swarm --from ${seed} --seeds 1`)
   }
   console.log(`${passed} of ${seeds} seeds passed`)
   return passed === seeds ? 0 : 1
+}
+
+/** A failed assertion fails its seed, and the other seeds still run. */
+function runSeed(seed: number): Pick<SwarmResult, "problems"> & Partial<SwarmResult> {
+  try {
+    return swarm(seed)
+  } catch (error) {
+    if (process.env["ORRERY_DEBUG"]) console.error(error)
+    return { problems: [reasonOf(error)] }
+  }
 }

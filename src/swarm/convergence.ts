@@ -1,0 +1,85 @@
+import type { Node } from "../api/kinds/core/node.ts"
+import { isReady, type Pod } from "../api/kinds/core/pod/types.ts"
+import type { Service } from "../api/kinds/core/service/service.ts"
+import type { EndpointSlice } from "../api/kinds/discovery/endpoint-slice.ts"
+import type { ApiObject } from "../api/meta.ts"
+import type { Kernel } from "../sim/kernel.ts"
+import { cloudProblems } from "./cloud-convergence.ts"
+import { ClusterObjects, describe, hasCondition, isTerminal } from "./cluster-objects.ts"
+import { workloads } from "./workloads/index.ts"
+
+/** How a cluster differs from its desired state, one sentence each. Empty once it has converged. */
+export function convergenceProblems(kernel: Kernel): readonly string[] {
+  const objects = new ClusterObjects(kernel)
+  if (objects.all.length === 0) return ["no etcd member is running"]
+  const pods = objects.ofKind<Pod>("Pod")
+  return [
+    ...objects.ofKind<Node>("Node").flatMap(nodeProblems),
+    ...cloudProblems(kernel),
+    ...garbageProblems(objects.all),
+    // Every check runs for every seed, because add-ons are workloads too.
+    ...workloads.flatMap((workload) => workload.problems?.(objects) ?? []),
+    ...pods.flatMap(podProblems),
+    ...addressConflicts(pods),
+    ...objects.ofKind<Service>("Service").flatMap((service) => serviceProblems(service, objects)),
+  ]
+}
+
+function nodeProblems(node: Node): readonly string[] {
+  const taints = (node.spec?.taints ?? []).filter(({ key }) => key.startsWith("node.kubernetes.io/"))
+  return [
+    ...(hasCondition(node, "Ready") ? [] : [`${describe(node)} is not Ready`]),
+    ...taints.map(({ key }) => `${describe(node)} has the taint ${key}`),
+  ]
+}
+
+function garbageProblems(all: readonly ApiObject[]): readonly string[] {
+  const uids = new Set(all.map(({ metadata }) => metadata.uid))
+  return all.flatMap((object) => [
+    ...(object.metadata.deletionTimestamp === undefined ? [] : [`${describe(object)} is still terminating`]),
+    ...(object.metadata.ownerReferences ?? [])
+      .filter(({ uid }) => !uids.has(uid))
+      .map(({ kind, name }) => `${describe(object)} outlived its ${kind} ${name}`),
+  ])
+}
+
+function podProblems(pod: Pod): readonly string[] {
+  // An orphaned Pod may have a broken image, and no controller replaces it.
+  const isOrphan = (pod.metadata.ownerReferences ?? []).length === 0
+  if (isOrphan || isTerminal(pod) || isReady(pod)) return []
+  return [`${describe(pod)} on ${pod.spec.nodeName ?? "no node"} is not Ready (${pod.status.phase})`]
+}
+
+function addressConflicts(pods: readonly Pod[]): readonly string[] {
+  const podsByAddress = new Map<string, Pod>()
+  return pods.flatMap((pod) => {
+    const address = pod.status.podIP
+    if (address === undefined || pod.spec.hostNetwork || isTerminal(pod)) return []
+    const other = podsByAddress.get(address)
+    podsByAddress.set(address, pod)
+    return other ? [`${describe(pod)} and ${describe(other)} have the same address ${address}`] : []
+  })
+}
+
+function serviceProblems(service: Service, objects: ClusterObjects): readonly string[] {
+  const selector = service.spec?.selector
+  if (!selector) return []
+  const { name, namespace } = service.metadata
+  const expected = objects
+    .podsMatching(service, selector)
+    .filter((pod) => pod.metadata.deletionTimestamp === undefined && isReady(pod))
+    .map(({ status }) => status.podIP ?? "")
+    .toSorted()
+    .join()
+  const actual = objects
+    .ofKind<EndpointSlice>("EndpointSlice")
+    .filter(
+      ({ metadata }) => metadata.namespace === namespace && metadata.labels?.["kubernetes.io/service-name"] === name,
+    )
+    .flatMap(({ endpoints }) => endpoints ?? [])
+    .filter(({ conditions }) => conditions?.ready !== false)
+    .flatMap(({ addresses }) => addresses)
+    .toSorted()
+    .join()
+  return actual === expected ? [] : [`${describe(service)} has the endpoints [${actual}], expected [${expected}]`]
+}
