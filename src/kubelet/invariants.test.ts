@@ -107,5 +107,5 @@ test("runs every init container again, in order, after a reboot", () => {
     ({ state }) => state?.running?.startedAt ?? [state?.terminated?.startedAt, state?.terminated?.finishedAt],
   )
   expect(times).toHaveLength(5)
-  expect(times).toEqual(times.toSorted())
+  expect(times).toEqual(times.map(String).toSorted())
 })

@@ -36,7 +36,9 @@ function problemsOf(set: DaemonSet, objects: ClusterObjects): readonly string[] 
     .map(({ spec }) => spec.nodeName ?? "")
     .toSorted()
   return [
-    ...(actual.join() === expected.join() ? [] : [`${describe(set)} has Pods on [${actual}], expected [${expected}]`]),
+    ...(actual.join() === expected.join()
+      ? []
+      : [`${describe(set)} has Pods on [${actual.join()}], expected [${expected.join()}]`]),
     ...statusProblems(set, {
       observedGeneration: set.metadata.generation,
       desiredNumberScheduled: expected.length,

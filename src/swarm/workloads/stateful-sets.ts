@@ -32,7 +32,9 @@ function problemsOf(set: StatefulSet, objects: ClusterObjects): readonly string[
   const actual = objects.podsOwnedBy(set).map(({ metadata }) => metadata.name)
   const isUpdated = set.status?.currentRevision === set.status?.updateRevision
   return [
-    ...(actual.join() === expected.join() ? [] : [`${describe(set)} has the Pods [${actual}], expected [${expected}]`]),
+    ...(actual.join() === expected.join()
+      ? []
+      : [`${describe(set)} has the Pods [${actual.join()}], expected [${expected.join()}]`]),
     ...(isUpdated ? [] : [`${describe(set)} has not finished its rollout`]),
     ...statusProblems(set, {
       observedGeneration: set.metadata.generation,
