@@ -10,7 +10,7 @@ spec:
   minutes: 120
   passPercent: 66
   exam: {allow: [solutions]}
-  cluster: {profile: 2, zones: 1, nodes: 4, controlPlanes: 3}
+  cluster: {profile: 3, zones: 1, nodes: 4, controlPlanes: 3}
   manifests: [cka-cluster.yaml]
   timeline:
   - name: gateway-api

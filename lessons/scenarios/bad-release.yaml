@@ -8,7 +8,7 @@ spec:
     Within 5 minutes, get all 6 replicas of Deployment web ready on one version. Keep the success rate above 95%.
   minutes: 5
   seed: 7
-  cluster: {zones: 3, nodesPerZone: 1}
+  cluster: {profile: 3, zones: 3, nodesPerZone: 1}
   manifests: [shop.yaml]
   traffic: [{name: users, to: svc/web, rps: 5}]
   timeline:

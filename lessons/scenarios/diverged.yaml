@@ -8,7 +8,7 @@ spec:
     tries and nothing on others. Make all three API servers give the right answer, with three healthy etcd members
     behind them. Do not lose the shop. You can open a shell on each control plane machine.
   minutes: 15
-  cluster: {profile: 2, provider: bare-metal, controlPlanes: 3, nodes: 1}
+  cluster: {profile: 3, provider: bare-metal, controlPlanes: 3, nodes: 1}
   params:
     original: {pick: "[get('Deployment', 'web').metadata.uid]"}
   manifests: [storefront.yaml]

@@ -8,7 +8,7 @@ spec:
     replaced within about a minute, but the last time this happened the service stayed down. Get it serving again, with
     its existing orders.
   minutes: 10
-  cluster: {profile: 2, zones: 1, nodes: 3}
+  cluster: {profile: 3, zones: 1, nodes: 3}
   params:
     victim: {pick: "pods('app=orders').map(p, p.node)"}
     disk: {pick: "objects('pv').map(v, v.metadata.name)"}

@@ -8,7 +8,7 @@ spec:
     even open a connection. Restore service within 5 minutes, and keep all 6 replicas of the shop.
   minutes: 5
   seed: 3
-  cluster: {zones: 3, nodesPerZone: 1}
+  cluster: {profile: 3, zones: 3, nodesPerZone: 1}
   manifests: [shop.yaml]
   traffic: [{name: users, to: svc/web, rps: 5}]
   timeline:

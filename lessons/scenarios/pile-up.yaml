@@ -7,7 +7,7 @@ spec:
     The shop shares its only node with a CI system. Nobody has changed the shop, yet its containers start to die. Keep
     both replicas ready and the node free of pressure for two and a half minutes, while CI still runs on its schedule.
   minutes: 12
-  cluster: {profile: 2, nodes: 1, nodeSize: {memory: 2Gi}}
+  cluster: {profile: 3, nodes: 1, nodeSize: {memory: 2Gi}}
   params:
     build: {pick: "[412, 587, 733]"}
   manifests: [pile-up-app.yaml]

@@ -8,7 +8,7 @@ spec:
     cordoned. At least 2 replicas of the shop must stay ready throughout, and next week's drain must be just as safe
     without your help.
   minutes: 7
-  cluster: {profile: 2, nodes: 3}
+  cluster: {profile: 3, nodes: 3}
   params:
     victim: {pick: "pods('app=web').map(p, p.node)"}
     budget: {pick: "['--min-available=3', '--min-available=100%', '--max-unavailable=0']"}

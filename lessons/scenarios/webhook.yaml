@@ -7,7 +7,7 @@ spec:
     Maintenance deleted some Pods, and no replacements appear. Cluster DNS is down. Restore DNS and the shop's 3 Pods.
     The security team's image policy must stay enforced in the namespace default, and must not be able to take down kube-system again.
   minutes: 12
-  cluster: {profile: 2, nodes: 2}
+  cluster: {profile: 3, nodes: 2}
   params:
     timeout: {pick: "[3, 5, 8]"}
     victim: {pick: "pods('app=web').map(p, p.name)"}

@@ -9,7 +9,7 @@ spec:
     you think.
   minutes: 5
   seed: 42
-  cluster: {zones: 3, nodesPerZone: 1}
+  cluster: {profile: 3, zones: 3, nodesPerZone: 1}
   manifests: [shop.yaml]
   traffic: [{name: users, to: svc/web, rps: 5}]
   timeline:

@@ -29,10 +29,10 @@ const withoutCsi: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     "spec.nfs": localInstead,
   },
 }
-const kindsSinceProfile2: readonly string[] = ["Binding", "CSIDriver", "VolumeAttachment"]
+const kindsSinceProfile2: readonly string[] = ["CSIDriver", "VolumeAttachment"]
 
-const isSimulated = ({ kind, simulated }: Kind, enforcesLimits: boolean): boolean =>
-  simulated && (enforcesLimits || !kindsSinceProfile2.includes(kind))
+const isSimulated = ({ kind, simulated }: Kind, firstRelease: boolean): boolean =>
+  simulated && !(firstRelease && kindsSinceProfile2.includes(kind))
 
 /**
  * The API server's warnings for a create, or for an update of `before`: one for each unsimulated field that the request adds, which would
@@ -42,15 +42,15 @@ export function notSimulatedWarnings(
   kind: Kind,
   object: ApiObject,
   before: ApiObject | undefined,
-  enforcesLimits: boolean,
+  firstRelease: boolean,
 ): readonly string[] {
-  if (!isSimulated(kind, enforcesLimits))
+  if (!isSimulated(kind, firstRelease))
     return before || !kind.verbs.includes("get")
       ? []
       : [`${kind.plural} are not simulated yet: they are stored but have no effect`]
   if (controllerOf(object)) return []
-  const fields = notSimulatedIn(kind, object, enforcesLimits)
-  const known = before && fields.length > 0 ? notSimulatedIn(kind, before, enforcesLimits).map(({ path }) => path) : []
+  const fields = notSimulatedIn(kind, object, firstRelease)
+  const known = before && fields.length > 0 ? notSimulatedIn(kind, before, firstRelease).map(({ path }) => path) : []
   return fields.filter(({ path }) => !known.includes(path)).map(({ path, why }) => `${path}: not simulated: ${why}`)
 }
 
@@ -58,19 +58,17 @@ export function notSimulatedWarnings(
  * What of an object is not simulated: all of it, where nothing acts on its kind; else the fields that its kind, or the Pod that it describes,
  * lists as such and that say something. Empty where all is. The object may be any value that its kind's schema reads.
  */
-export function notSimulatedIn(kind: Kind, object: ApiObject, enforcesLimits = true): readonly NotSimulated[] {
-  if (!isSimulated(kind, enforcesLimits)) return wholeKind
+export function notSimulatedIn(kind: Kind, object: ApiObject, firstRelease = false): readonly NotSimulated[] {
+  if (!isSimulated(kind, firstRelease)) return wholeKind
   const fields = object as unknown as JsonObject
-  const listed = enforcesLimits ? kind.notSimulated : { ...kind.notSimulated, ...withoutCsi[kind.kind] }
+  const listed = firstRelease ? { ...kind.notSimulated, ...withoutCsi[kind.kind] } : kind.notSimulated
   const own = Object.entries(listed).flatMap(([path, why]) => found(fields, path, why))
-  if (kind.kind === "Ingress" && !kind.defined) return [...own, ...ingressNotSimulated(object, enforcesLimits)]
-  if (kind.kind === "PersistentVolume" && enforcesLimits) return [...own, ...foreignDriver(fields)]
+  if (kind.kind === "Ingress" && !kind.defined) return [...own, ...ingressNotSimulated(object)]
+  if (kind.kind === "PersistentVolume" && !firstRelease) return [...own, ...foreignDriver(fields)]
   if (kind.podSpec === "") return own
   const spec = at(fields, kind.podSpec)
   if (!isObject(spec)) return own
-  const ofPod = Object.entries(enforcesLimits ? podNotSimulated : { ...podNotSimulated, ...podNotEnforced })
-    // On the host network a container's port is the host's port, and needs no forwarding.
-    .filter(([path]) => !(spec["hostNetwork"] === true && path.endsWith(".hostPort")))
+  const ofPod = Object.entries(firstRelease ? { ...podNotSimulated, ...podNotEnforced } : podNotSimulated)
     // kubeadm's static Pods all have HTTPS probes, which work as they should.
     .filter(([path]) => !(controllerOf(object)?.kind === "Node" && path.endsWith("=HTTPS")))
     .flatMap(([path, why]) => found(spec, path, why))

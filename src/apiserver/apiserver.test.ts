@@ -253,7 +253,8 @@ describe("writes", () => {
   it("get a 429 if too many are in flight and a 413 if too large", () => {
     const world = new ApiWorld({ config: { writingMax: 2, bodyBytesMax: 1_000 } })
     const at = (world.world.now + 10) as never
-    const user = { name: "system:node:a", groups: ["system:nodes"] }
+    // Members of system:masters are exempt from the limit.
+    const user = { name: "system:kube-controller-manager", groups: ["system:authenticated"] }
     const sent = [1, 2, 3].map((i) => world.send("POST", leases, lease(`a${i}`), { at, user }))
     world.run(1)
     const responses = sent.map((n) => world.response(n) as HttpResponse)
@@ -415,7 +416,7 @@ describe("lists", () => {
 
   it("wait for a future revision", () => {
     const world = new ApiWorld()
-    const n = world.send("GET", `${leases}?resourceVersion=16`)
+    const n = world.send("GET", `${leases}?resourceVersion=18`)
     world.run(0.1)
     world.object("POST", leases, lease("a"))
     world.run(0.1)
@@ -429,7 +430,7 @@ describe("lists", () => {
     const world = new ApiWorld()
     const before = world.world.now
     expect(line(world.ask("GET", `${leases}?resourceVersion=1000`))).toBe(
-      "504 Timeout Timeout: Too large resource version: 1000, current: 14",
+      "504 Timeout Timeout: Too large resource version: 1000, current: 16",
     )
     expect(world.world.now - before).toBeGreaterThan(3_000_000)
     expect(names(world.ask("GET", `${leases}?resourceVersion=0`))).toEqual([])

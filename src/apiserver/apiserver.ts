@@ -95,9 +95,7 @@ export const apiServer: Program<ApiServerState> = createApiServer({ registry: bu
 function start(context: Context, config: Json): ApiServerState {
   const own = fabricOf(context).places[context.host - 1]?.address ?? ""
   const settings = Object.freeze({
-    ...readConfig(config, own, context.switches.accessControl),
-    lenient: !context.switches.strictValidation,
-    bindingsCollection: context.switches.bindingsCollection === true,
+    ...readConfig(config, own, context.firstRelease),
     ...loadAdmissionConfiguration(context, config),
   })
   const identity = identityOf(context.hostName)
@@ -159,7 +157,7 @@ function onDelivery(
 function beginUpkeep(driver: ApiDriver, state: ApiServerState, context: Context): void {
   log(state, context, "I", `secure_serving.go:211] Serving securely on [::]:${state.config.securePort}`)
   checkDefaultCidr(state, context)
-  if (state.config.accessControl) reconcileBootstrapRoles(state, context)
+  if (!state.config.firstRelease) reconcileBootstrapRoles(state, context)
   ensureSystemObjects(driver, state, context)
   nextIdentityStep(driver, state, context)
   armMinute(state, context)

@@ -61,14 +61,11 @@ test("a ServiceAccount token works until it expires or its account is deleted", 
     return (made as ApiObject & { status: { token: string } }).status.token
   }
   const [short, long] = [token(600), token(3_600)]
-  expect(says(world, "/api/v1/pods", `Bearer ${short}`)).toBe("200")
+  expect(says(world, "/api", `Bearer ${short}`)).toBe("200")
   expect(world.audit.at(-1)).toMatchObject({ user: "system:serviceaccount:default:default" })
-  expect(says(world, "/api/v1/pods", `Bearer ${short.replace(/.$/, "x")}`)).toBe("401 Unauthorized")
+  expect(says(world, "/api", `Bearer ${short.replace(/.$/, "x")}`)).toBe("401 Unauthorized")
   world.run(600)
-  expect([short, long].map((each) => says(world, "/api/v1/pods", `Bearer ${each}`))).toEqual([
-    "401 Unauthorized",
-    "200",
-  ])
+  expect([short, long].map((each) => says(world, "/api", `Bearer ${each}`))).toEqual(["401 Unauthorized", "200"])
   world.ask("DELETE", "/api/v1/namespaces/default/serviceaccounts/default")
-  expect(says(world, "/api/v1/pods", `Bearer ${long}`)).toBe("401 Unauthorized")
+  expect(says(world, "/api", `Bearer ${long}`)).toBe("401 Unauthorized")
 })

@@ -79,10 +79,10 @@ function userOfCertificate(pem: string): User | undefined {
 
 function userOfToken({ config, caches }: ApiServerState, token: string, now: Instant): User | undefined {
   if (Object.hasOwn(config.tokens, token)) return config.tokens[token]
-  const bootstrapToken = config.accessControl && config.bootstrapTokens ? parseToken(token) : undefined
+  const bootstrapToken = !config.firstRelease && config.bootstrapTokens ? parseToken(token) : undefined
   if (bootstrapToken) return userOfBootstrapToken(caches, bootstrapToken, now)
   const account = readAccountToken(token, now)
-  if (!account || (config.accessControl && !account.audiences.includes(issuer))) return undefined
+  if (!account || (!config.firstRelease && !account.audiences.includes(issuer))) return undefined
   const isValid = account.boundObjects.every(({ prefix, key, uid }) => {
     const object = caches[prefix]?.objects.get(key)
     return object !== undefined && (uid === undefined || object.metadata.uid === uid)

@@ -8,7 +8,7 @@ import type { ServedArgs } from "./exchange.ts"
 
 /** The policy that an API server enforces; undefined in cluster profile 1, which has no RBAC, and with AlwaysAllow. */
 export const enforcedPolicy = ({ config, access }: Pick<ServedArgs, "config" | "access">): Policy | undefined =>
-  config.accessControl && !config.authorizers.includes("AlwaysAllow") ? access.policy : undefined
+  !config.firstRelease && !config.authorizers.includes("AlwaysAllow") ? access.policy : undefined
 
 /** These run commands or open connections in a Pod, so even a GET needs the verb `create` as well. */
 const streams = ["exec", "attach", "portforward"]

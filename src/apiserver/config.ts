@@ -30,16 +30,10 @@ export interface ApiServerConfig {
   readonly compactionMicros: Micros
   /** Whether it serves metrics.k8s.io itself; else nobody does. */
   readonly metrics: boolean
-  /** Whether RBAC, the Node authorizer and the admission plugins that came with them are on: `Switches.accessControl`. */
-  readonly accessControl: boolean
+  /** A copy of `Setup.firstRelease`: no access control, lenient validation, and warnings about what is not enforced. */
+  readonly firstRelease: boolean
   /** From `--admission-control-config-file`. */
   readonly podSecurity: PodSecurityConfiguration
-  /** False in clusters of profile 1, where it warns that limits and security contexts have no effect. */
-  readonly enforcesLimits: boolean
-  /** Whether it validates as in profile 1: the opposite of `Switches.strictValidation`. */
-  readonly lenient: boolean
-  /** `Switches.bindingsCollection` */
-  readonly bindingsCollection: boolean
   /** The version that it reports. It behaves like the simulated release in any case. */
   readonly release: Release
   /** `--event-ttl` */
@@ -102,11 +96,8 @@ export const defaults: ApiServerConfig = Object.freeze({
   bookmarkMicros: minutes(1),
   compactionMicros: minutes(5),
   metrics: false,
-  accessControl: false,
+  firstRelease: false,
   podSecurity: deepFreeze(defaultConfiguration),
-  enforcesLimits: true,
-  lenient: false,
-  bindingsCollection: true,
   release: simulatedRelease,
   eventTtlSeconds: 3_600,
   tokens: deepFreeze({
@@ -120,8 +111,8 @@ export const freshnessTimeout = seconds(3)
 export const storeRetry = seconds(1)
 
 /** A unit's configuration, with defaults for what it leaves out, on a host of that address. */
-export function readConfig(config: Json, ownAddress: string, accessControl = false): ApiServerConfig {
-  const own = { ...defaults, accessControl, advertiseAddress: `${ownAddress}:${securePort}` }
+export function readConfig(config: Json, ownAddress: string, firstRelease = false): ApiServerConfig {
+  const own = { ...defaults, firstRelease, advertiseAddress: `${ownAddress}:${securePort}` }
   const known = isObject(config) ? Object.entries(config).filter(([key]) => Object.hasOwn(defaults, key)) : []
   return Object.freeze({ ...own, ...Object.fromEntries(known) })
 }

@@ -41,8 +41,7 @@ const widget = (name: string, spec: object = {}, more: object = {}): JsonObject 
   spec: spec as JsonObject,
 })
 
-function defined(more?: object): ApiWorld {
-  const world = new ApiWorld()
+function defined(more?: object, world = new ApiWorld()): ApiWorld {
   world.object("POST", definitions, definition(more))
   world.run(3)
   return world
@@ -186,9 +185,9 @@ describe("a CustomResourceDefinition", () => {
     ).toMatchObject({ status: 200, headers: { warning: expect.stringContaining("6 is too much") as string } })
   })
 
-  it("stops expensive CEL rules at the cost budget", () => {
+  it("is rejected if a rule could be too expensive; profile 1 stops the rule when it runs", () => {
     const rule = { rule: "self.l.all(a, self.l.all(b, self.l.all(c, a + b + c != 'x')))" }
-    const world = defined({
+    const expensive = {
       versions: [
         {
           ...version,
@@ -206,7 +205,12 @@ describe("a CustomResourceDefinition", () => {
           },
         },
       ],
+    }
+    expect(new ApiWorld().ask("POST", definitions, definition(expensive))).toMatchObject({
+      status: 422,
+      body: { message: expect.stringContaining("estimated rule cost exceeds budget") as string },
     })
+    const world = defined(expensive, new ApiWorld({ config: { firstRelease: true } }))
     expect(world.ask("POST", widgets, widget("a", { l: Array.from({ length: 5_000 }, String) }))).toMatchObject({
       status: 422,
       body: { message: expect.stringContaining("running out of cost budget") as string },

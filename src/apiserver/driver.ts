@@ -78,9 +78,9 @@ export function driverOf(server: Server, onOwnAnswer: OnOwnAnswer): ApiDriver {
 const serverFor = (server: Server, { definitions, config }: ServedArgs): Server => ({
   admission: config.admission
     ? selectedPlugins(config.admission)
-    : config.accessControl
-      ? server.admission
-      : withoutAccessControl(server.admission),
+    : config.firstRelease
+      ? withoutAccessControl(server.admission)
+      : server.admission,
   resources: withDefined(server.resources, definitions),
 })
 

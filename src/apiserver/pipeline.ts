@@ -57,7 +57,7 @@ export function* serveRequest(given: Server, served: ServedArgs): Asking<Answer 
   }
   const { info, request, config } = served
   const server = withMetrics(given, served)
-  if (config.accessControl && isUnavailable(served)) return text("service unavailable\n", 503)
+  if (!config.firstRelease && isUnavailable(served)) return text("service unavailable\n", 503)
   if (!info.isResourceRequest) return yield* answerPath(server, served)
   const resource = server.resources.of(info)
   // Custom resources have no routes of their own: where there is none of that name, there is no page.
@@ -145,13 +145,13 @@ const named: readonly string[] = ["update", "patch"]
 /** What can be asked of a collection in all namespaces. */
 const everywhere: readonly string[] = ["list", "watch"]
 
-function handlerOf({ info, config }: ServedArgs, { kind }: Resource): Handler | Status {
+function handlerOf({ info }: ServedArgs, { kind }: Resource): Handler | Status {
   const { verb, subresource, name: object, namespace } = info
   if (kind.namespaced && namespace === "" && !everywhere.includes(verb))
     return object === "" ? methodNotAllowed() : noSuchResource()
   if (object === "" ? named.includes(verb) : verb === "create" && subresource === "") return methodNotAllowed()
   if (isReview(kind.kind) && verb === "create") return review
-  if (kind === binding && verb === "create" && subresource === "" && config.bindingsCollection) return bindByName
+  if (kind === binding && verb === "create" && subresource === "") return bindByName
   if (kind === componentStatus && subresource === "" && kind.verbs.includes(verb as Verb)) return serveComponentStatus
   if (subresource === "")
     return kind.verbs.includes(verb as Verb)

@@ -28,5 +28,5 @@ it("refuses Pods beyond the limit, except system Pods", () => {
 })
 
 it("has no limit in the released profile", () => {
-  expect(podRoomOf({}, { switches: {} } as never)).toBeNull()
+  expect(podRoomOf({}, { firstRelease: true } as never)).toBeNull()
 })

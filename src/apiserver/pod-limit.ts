@@ -17,10 +17,10 @@ export interface PodRoom {
 /** Null in cluster profile 1, which has no limit. */
 export function podRoomOf(
   caches: Readonly<Record<string, ResourceCache | undefined>>,
-  { switches }: Context,
+  { firstRelease }: Context,
 ): PodRoom | null {
   const sizeOf = (prefix: string): number => caches[prefix]?.objects.size ?? 0
-  if (!switches.podLimit) return null
+  if (firstRelease) return null
   return { count: sizeOf("/registry/pods/"), max: podsPerCluster + podsPerNode * sizeOf("/registry/nodes/") }
 }
 

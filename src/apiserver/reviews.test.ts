@@ -9,12 +9,12 @@ const statusOf = (object: ApiObject): unknown => {
   return message ?? status
 }
 
-test("access reviews allow authenticated users everything and anonymous users only public paths, and are not stored", () => {
+test("access reviews report what RBAC allows, and are not stored", () => {
   const world = new ApiWorld()
   const before = world.object("GET", "/api/v1/namespaces").metadata
   const ask = (kind: string, spec: object, path = access): unknown =>
     statusOf(world.object("POST", `${path}/${kind}`, { spec }))
-  const anonymous = { user: "system:anonymous" }
+  const anonymous = { user: "system:anonymous", groups: ["system:unauthenticated"] }
   expect([
     ask("selfsubjectaccessreviews", { resourceAttributes: { verb: "get", resource: "pods" } }),
     ask("subjectaccessreviews", { ...anonymous, nonResourceAttributes: { verb: "get", path: "/api" } }),
@@ -27,13 +27,13 @@ test("access reviews allow authenticated users everything and anonymous users on
   ]).toEqual([
     { allowed: true },
     { allowed: false },
-    { allowed: true },
+    { allowed: true, reason: expect.stringContaining("system:public-info-viewer") as string },
     { allowed: false },
     '.authorization.k8s.io "" is invalid: spec.resourceAttributes: Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be specified',
   ])
   expect(ask("selfsubjectrulesreviews", { namespace: "default" })).toEqual({
-    resourceRules: [{ verbs: ["*"], apiGroups: ["*"], resources: ["*"] }],
-    nonResourceRules: [{ verbs: ["*"], nonResourceURLs: ["*"] }],
+    resourceRules: expect.arrayContaining([{ verbs: ["*"], apiGroups: ["*"], resources: ["*"] }]) as unknown,
+    nonResourceRules: expect.arrayContaining([{ verbs: ["*"], nonResourceURLs: ["*"] }]) as unknown,
     incomplete: false,
   })
   expect(world.object("GET", "/api/v1/namespaces").metadata).toEqual(before)

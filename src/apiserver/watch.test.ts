@@ -16,7 +16,7 @@ const line = ({ type, object }: WatchEvent): string =>
 const lines = (world: ApiWorld, n: number): string[] => world.events(n).map(line)
 const revision = (object: ApiObject): number => Number(object.metadata.resourceVersion)
 
-/** A world with Leases a and b at revisions 15 and 16. */
+/** A world with Leases a and b at revisions 17 and 18. */
 function world(config = {}): ApiWorld {
   const made = new ApiWorld({ config })
   made.object("POST", leases, lease("a"))
@@ -32,8 +32,8 @@ describe("a watch", () => {
       api.send("GET", `${leases}?watch=1&resourceVersion=0`),
     ]
     api.run(0.1)
-    expect(lines(api, without)).toEqual(["ADDED a 15", "ADDED b 16"])
-    expect(lines(api, zero)).toEqual(["ADDED a 15", "ADDED b 16"])
+    expect(lines(api, without)).toEqual(["ADDED a 17", "ADDED b 18"])
+    expect(lines(api, zero)).toEqual(["ADDED a 17", "ADDED b 18"])
     expect(api.response(zero)).toMatchObject({ status: 200, body: null })
   })
 
@@ -41,23 +41,23 @@ describe("a watch", () => {
     const api = world()
     api.object("PATCH", `${leases}/a`, { spec: { holderIdentity: "x" } }, merge)
     const [fromFirst, fromSecond] = [
-      api.send("GET", `${leases}?watch=1&resourceVersion=15`),
-      api.send("GET", `${leases}?watch=1&resourceVersion=16`),
+      api.send("GET", `${leases}?watch=1&resourceVersion=17`),
+      api.send("GET", `${leases}?watch=1&resourceVersion=18`),
     ]
     api.run(0.1)
     api.ask("DELETE", `${leases}/b`)
     api.run(0.1)
-    expect(lines(api, fromFirst)).toEqual(["ADDED b 16", "MODIFIED a 17", "DELETED b 18"])
-    expect(lines(api, fromSecond)).toEqual(["MODIFIED a 17", "DELETED b 18"])
+    expect(lines(api, fromFirst)).toEqual(["ADDED b 18", "MODIFIED a 19", "DELETED b 20"])
+    expect(lines(api, fromSecond)).toEqual(["MODIFIED a 19", "DELETED b 20"])
   })
 
   it("from a future revision skips the changes up to it", () => {
     const api = world()
-    const n = api.send("GET", `${leases}?watch=1&resourceVersion=18`)
+    const n = api.send("GET", `${leases}?watch=1&resourceVersion=20`)
     api.run(0.1)
     for (const name of ["c", "d", "e"]) api.object("POST", leases, lease(name))
     api.run(0.1)
-    expect(lines(api, n)).toEqual(["ADDED e 19"])
+    expect(lines(api, n)).toEqual(["ADDED e 21"])
   })
 
   it("with sendInitialEvents marks the end of the initial events", () => {
@@ -67,7 +67,7 @@ describe("a watch", () => {
       `${leases}?watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true`,
     )
     api.run(0.1)
-    expect(lines(api, n)).toEqual(["ADDED a 15", "ADDED b 16", "BOOKMARK  16"])
+    expect(lines(api, n)).toEqual(["ADDED a 17", "ADDED b 18", "BOOKMARK  18"])
     expect(api.events(n).at(-1)?.object).toMatchObject({
       kind: "Lease",
       metadata: { annotations: { "k8s.io/initial-events-end": "true" } },
@@ -79,8 +79,8 @@ describe("a watch", () => {
       `${leases}?watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true&resourceVersion=99`,
     )
     api.run(4)
-    expect(lines(api, silent)).toEqual(["ADDED a 15", "ADDED b 16"])
-    expect(lines(api, late)).toEqual(["ERROR  Timeout: Too large resource version: 99, current: 16"])
+    expect(lines(api, silent)).toEqual(["ADDED a 17", "ADDED b 18"])
+    expect(lines(api, late)).toEqual(["ERROR  Timeout: Too large resource version: 99, current: 18"])
     expect(api.got.at(-1)).toMatchObject({ n: late, what: "ended" })
   })
 
@@ -117,7 +117,7 @@ describe("a watch", () => {
     api.object("PATCH", `${leases}/a`, { spec: { holderIdentity: "y" } }, merge)
     api.run(0.1)
     expect(lines(api, n)).toEqual([
-      "ADDED b 16",
+      "ADDED b 18",
       `ADDED a ${revision(added)}`,
       `MODIFIED a ${revision(added) + 1}`,
       `DELETED a ${revision(gone)}`,
@@ -127,18 +127,18 @@ describe("a watch", () => {
 
   it("scoped to a name or a namespace gets no other events", () => {
     const api = world()
-    const named = api.send("GET", `${leases}?watch=1&resourceVersion=16&fieldSelector=metadata.name%3Da`)
-    const elsewhere = api.send("GET", `${leases.replace("default", "kube-public")}?watch=1&resourceVersion=16`)
+    const named = api.send("GET", `${leases}?watch=1&resourceVersion=18&fieldSelector=metadata.name%3Da`)
+    const elsewhere = api.send("GET", `${leases.replace("default", "kube-public")}?watch=1&resourceVersion=18`)
     const everywhere = api.send(
       "GET",
-      "/apis/coordination.k8s.io/v1/leases?watch=1&resourceVersion=16&fieldSelector=metadata.namespace%3Ddefault",
+      "/apis/coordination.k8s.io/v1/leases?watch=1&resourceVersion=18&fieldSelector=metadata.namespace%3Ddefault",
     )
     api.run(0.1)
     for (const name of ["a", "b"]) api.object("PATCH", `${leases}/${name}`, { spec: { holderIdentity: "x" } }, merge)
     api.run(12)
-    expect(lines(api, named)).toEqual(["MODIFIED a 17"])
+    expect(lines(api, named)).toEqual(["MODIFIED a 19"])
     expect(lines(api, elsewhere)).toEqual([])
-    expect(lines(api, everywhere)).toEqual(["MODIFIED a 17", "MODIFIED b 18"])
+    expect(lines(api, everywhere)).toEqual(["MODIFIED a 19", "MODIFIED b 20"])
   })
 
   it("by node name sees that node's Pods added, modified and deleted", () => {
@@ -151,19 +151,19 @@ describe("a watch", () => {
       spec: { nodeName, containers: [{ name: "c", image: "nginx" }] },
     })
     api.account()
-    const n = api.send("GET", "/api/v1/pods?watch=1&resourceVersion=16&fieldSelector=spec.nodeName%3Dnode-1")
+    const n = api.send("GET", "/api/v1/pods?watch=1&resourceVersion=18&fieldSelector=spec.nodeName%3Dnode-1")
     api.run(0.1)
     api.object("POST", pods, pod("here", "node-1"))
     api.object("POST", pods, pod("there", "node-2"))
     api.object("DELETE", `${pods}/here`, { gracePeriodSeconds: 0 })
     api.run(0.1)
-    expect(lines(api, n)).toEqual(["ADDED here 18", "MODIFIED here 20", "DELETED here 21"])
+    expect(lines(api, n)).toEqual(["ADDED here 20", "MODIFIED here 22", "DELETED here 23"])
   })
 
   it("of a kind served in two groups sends the same event in both", () => {
     const api = world()
     const [core, grouped] = ["/api/v1/events", "/apis/events.k8s.io/v1/events"].map((path) =>
-      api.send("GET", `${path}?watch=1&resourceVersion=16`),
+      api.send("GET", `${path}?watch=1&resourceVersion=18`),
     )
     api.run(0.1)
     const event = {
@@ -191,7 +191,7 @@ describe("a watch", () => {
   it("gets a bookmark every minute if it allows them, and ends at its timeout", () => {
     const api = world()
     const [marked, plain] = [true, false].map((bookmarks) =>
-      api.send("GET", `${leases}?watch=1&resourceVersion=16&timeoutSeconds=130&allowWatchBookmarks=${bookmarks}`),
+      api.send("GET", `${leases}?watch=1&resourceVersion=18&timeoutSeconds=130&allowWatchBookmarks=${bookmarks}`),
     )
     api.run(150)
     expect(lines(api, plain as number)).toEqual([])
@@ -213,7 +213,7 @@ describe("a watch", () => {
       api.object("PATCH", `${leases}/a`, { spec: { holderIdentity: `x${i}` } }, merge)
       api.run(1)
     }
-    const n = api.send("GET", `${leases}?watch=1&resourceVersion=16`)
+    const n = api.send("GET", `${leases}?watch=1&resourceVersion=18`)
     api.run(0.1)
     expect(api.events(n)).toMatchObject([
       {
@@ -222,7 +222,7 @@ describe("a watch", () => {
           kind: "Status",
           code: 410,
           reason: "Expired",
-          message: expect.stringMatching(/^too old resource version: 16 \(\d+\)$/) as string,
+          message: expect.stringMatching(/^too old resource version: 18 \(\d+\)$/) as string,
         },
       },
     ])
@@ -231,7 +231,7 @@ describe("a watch", () => {
 
   it("gets simultaneous changes in one message", () => {
     const api = world()
-    const n = api.send("GET", `${leases}?watch=1&resourceVersion=16`)
+    const n = api.send("GET", `${leases}?watch=1&resourceVersion=18`)
     api.run(0.1)
     const at = (api.world.now + 10) as never
     for (const name of ["c", "d", "e"]) api.send("POST", leases, lease(name), { at })
@@ -245,7 +245,7 @@ describe("a watch", () => {
 
   it("survives an etcd restart without a gap", () => {
     const api = world()
-    const n = api.send("GET", `${leases}?watch=1&resourceVersion=16`)
+    const n = api.send("GET", `${leases}?watch=1&resourceVersion=18`)
     api.run(0.1)
     api.fault("etcd", "process/kill")
     api.run(10)
@@ -257,14 +257,14 @@ describe("a watch", () => {
 
   it("breaks when its server is killed, and the client must relist", () => {
     const api = world()
-    const n = api.send("GET", `${leases}?watch=1&resourceVersion=15`)
+    const n = api.send("GET", `${leases}?watch=1&resourceVersion=17`)
     api.run(0.1)
     api.fault("kube-apiserver", "process/kill")
     api.run(5)
     expect(api.got.find((got) => got.n === n && got.what === "failed")).toBeDefined()
-    const again = api.send("GET", `${leases}?watch=1&resourceVersion=15`)
+    const again = api.send("GET", `${leases}?watch=1&resourceVersion=17`)
     api.run(1)
-    expect(lines(api, again)[0]).toMatch(/^ERROR {2}too old resource version: 15 \(\d+\)$/)
+    expect(lines(api, again)[0]).toMatch(/^ERROR {2}too old resource version: 17 \(\d+\)$/)
     expect(api.ask("GET", `${leases}?resourceVersion=0`).body).toMatchObject({
       items: [{ metadata: { name: "a" } }, { metadata: { name: "b" } }],
     })

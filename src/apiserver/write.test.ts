@@ -47,7 +47,7 @@ function serve(
     {
       request,
       info: requestInfo(method, path),
-      config: readConfig(null, "10.0.0.10"),
+      config: readConfig({ authorizers: ["AlwaysAllow"] }, "10.0.0.10"),
       definitions: [],
       access: takeSnapshot({}),
     },

@@ -178,7 +178,7 @@ export function* changeOf(
   const attributes = attributesOf(exchange, "UPDATE", draft, current, now)
   const unwanted = yield* admit(server.admission, "mutate", attributes)
   if (unwanted) return unwanted
-  const context = { subresource: info.subresource, now, lenient: exchange.config.lenient }
+  const context = { subresource: info.subresource, now, lenient: exchange.config.firstRelease }
   prepareForUpdate(kind, draft, current, context)
   const unallocated = yield* allocate(exchange, draft, current)
   if (unallocated) return unallocated
@@ -192,7 +192,7 @@ export function* changeOf(
     warnings.push(
       ...warningsOf(kind, draft, current),
       ...(yield* podLimitWarnings(exchange, draft)),
-      ...notSimulatedWarnings(kind, draft, current, exchange.config.enforcesLimits),
+      ...notSimulatedWarnings(kind, draft, current, exchange.config.firstRelease),
     )
   return isFinished(draft)
     ? { type: "remove", last: kind.view ? kind.view.toStored(draft) : draft }

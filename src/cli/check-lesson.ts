@@ -1,14 +1,16 @@
 import { basename, dirname, join } from "node:path"
 import type { Problem as FieldProblem } from "../base/shape/shape.ts"
 import { attemptsIn, isSolution, runAttempts, type Attempt } from "../lessons/check/attempts.ts"
-import type { Lesson, Problem } from "../lessons/contract.ts"
+import type { Lesson } from "../lessons/contract.ts"
 import { readLesson } from "../lessons/read/lesson.ts"
 import { frontMatterOf } from "../lessons/read/parts.ts"
 import { locate } from "../lessons/read/script.ts"
+import { lessonWarnings } from "../lessons/read/warnings.ts"
 import { glossary } from "../messages/glossary.ts"
 import { CliError } from "./errors.ts"
 import { builtinLessons, filesIn, lessonIdsIn } from "./lesson-folders.ts"
 import { manifestProblems } from "./manifests.ts"
+import { lessonProblemText } from "./site/course.ts"
 
 export interface CheckOptions {
   readonly seeds: number
@@ -27,7 +29,7 @@ export function checkLesson(folder: string, { seeds, only, verbose }: CheckOptio
     .map((language) => readLesson(files, language))
   const unreadable = [lesson, ...translations].flatMap((each) => ("problems" in each ? each.problems : []))
   const errors = [
-    ...[...unreadable, ...problems].map((problem) => problemText(folder, problem)),
+    ...[...unreadable, ...problems].map((problem) => lessonProblemText(folder, problem)),
     ...Object.entries(files).flatMap(([name, text]) =>
       /^start\/.*\.ya?ml$/.test(name) ? manifestProblems(join(folder, name), text) : [],
     ),
@@ -38,14 +40,15 @@ export function checkLesson(folder: string, { seeds, only, verbose }: CheckOptio
   if (unknown !== undefined) throw new CliError(`--only ${unknown}: ${folder} has no such attempt`)
 
   const text = files["lesson.md"] ?? ""
-  const warnings = new Set<string>()
+  const warnings = new Set(lessonWarnings(text).map((warning) => lessonProblemText(folder, warning)))
   const warn = (message: string, quote: string): void => {
     const line = text.slice(0, Math.max(0, text.indexOf(quote))).split("\n").length
-    warnings.add(problemText(folder, { file: "lesson.md", line, field: "warning", message }))
+    warnings.add(lessonProblemText(folder, { file: "lesson.md", line, field: "warning", message }))
   }
   const head = frontMatterOf(text)
   const warnOfScript = (problem: FieldProblem): void => {
-    if (head) warnings.add(problemText(folder, { ...locate(problem, files, "lesson.md", head), field: "warning" }))
+    if (head)
+      warnings.add(lessonProblemText(folder, { ...locate(problem, files, "lesson.md", head), field: "warning" }))
   }
   warnOfUnknownNames(folder, lesson, text, warn)
   console.log(`${lesson.title} (${basename(folder)})`)
@@ -87,6 +90,3 @@ function printRow(attempt: Attempt, failures: readonly string[]): void {
   )
   for (const [i, failure] of failures.entries()) if (failure !== "") console.log(`      seed ${i + 1}: ${failure}`)
 }
-
-const problemText = (folder: string, { file, line, field, message }: Problem): string =>
-  `${join(folder, file)}:${line}: ${field === "" ? "" : `${field}: `}${message}`

@@ -8,7 +8,7 @@ it("ignores the leader's timers until it is elected", () => {
   const heard: string[] = []
   const own = asker({
     name: "part",
-    user: { name: "system:part", groups: ["system:authenticated"] },
+    user: { name: "system:part", groups: ["system:masters"] },
     qps: 20,
     burst: 30,
   })

@@ -125,7 +125,7 @@ describe("an informer", () => {
   })
 
   it("starts its backoff over after two minutes of failures", () => {
-    const follower = new FollowerWorld({ server: program([{ status: 500 }]), switches: { watchBackoffReset: true } })
+    const follower = new FollowerWorld({ server: program([{ status: 500 }]) })
     follower.run(minutes(4))
     const [first] = follower.asked
     const late = follower.asked.findIndex(({ at }) => at - (first?.at ?? 0) > minutes(2))

@@ -246,7 +246,7 @@ function again(context: Context, self: Informer, lived: boolean): void {
 }
 
 function backoff(context: Context, self: Informer): number {
-  if (context.switches.watchBackoffReset && context.now - self.failingSince > backoffReset) self.failures = 0
+  if (context.now - self.failingSince > backoffReset) self.failures = 0
   if (self.failures === 0) self.failingSince = context.now
   const wait = Math.min(backoffMax, backoffFirst * (1 << Math.min(self.failures, 10)))
   self.failures++

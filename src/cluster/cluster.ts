@@ -41,7 +41,7 @@ export function openCluster(
     hosts: hostsOf(topology).map(provision),
     programs,
     fabric: fabric(),
-    switches: profileOf(topology).switches,
+    firstRelease: profileOf(topology).firstRelease ?? false,
     noteOutcome,
     change,
     strict: options.strict ?? false,

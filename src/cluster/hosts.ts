@@ -12,7 +12,6 @@ import { actorId, type ActorId, type HostId, type HostSpec, type Kept, type Unit
 import { kubeconfigOf } from "../kubectl/kubeconfig-text.ts"
 import { toYaml } from "../api/yaml-writer.ts"
 import { csiAddon } from "./addons/csi.ts"
-import { addonFiles } from "./addons/installable.ts"
 import { clusterAutoscaler } from "./addons/cluster-autoscaler.ts"
 import { asInstance, asSpare } from "./cloud-nodes.ts"
 import { hasCloud } from "./cloud.ts"
@@ -152,7 +151,7 @@ function controlPlane(topology: Topology, index: number): HostSpec {
   const etcdServers = hasMember ? [] : stacked.length > 0 ? stacked.slice(0, 1) : externalMembers(topology)
   const { clientLimits: limited } = topology
   if (topology.controlPlane === "pods" && hasKubelets(topology)) {
-    const { configFiles } = profileOf(topology).switches
+    const { firstRelease } = profileOf(topology)
     const cluster = clusterSettingsOf(topology)
     const node = { name, address }
     // kubeadm lists the members that exist when a node joins. In profile 1 they all start together.
@@ -163,10 +162,10 @@ function controlPlane(topology: Topology, index: number): HostSpec {
         ...(index > 0 ? { extraArgs: { ...cluster.extraArgs, etcd: { "initial-cluster-state": "existing" } } } : {}),
       },
       node,
-      members: addressesOf(configFiles ? stacked.slice(0, index + 1) : stacked),
+      members: addressesOf(firstRelease ? stacked : stacked.slice(0, index + 1)),
     }
     const files = parts.flatMap((part) =>
-      Object.entries(manifestFile(part, configFiles ? plane : { ...plane, onlyFlags: firstReleaseFlags(part) })),
+      Object.entries(manifestFile(part, firstRelease ? { ...plane, onlyFlags: firstReleaseFlags(part) } : plane)),
     )
     const kubelet = unit(
       "kubelet",
@@ -175,7 +174,7 @@ function controlPlane(topology: Topology, index: number): HostSpec {
     )
     const disk = {
       ...Object.fromEntries(files),
-      ...(configFiles && hasMember && stacked.length > 1 ? joinedDataDirectory(stacked, node) : {}),
+      ...(!firstRelease && hasMember && stacked.length > 1 ? joinedDataDirectory(stacked, node) : {}),
       ...prePulled([
         ...parts.map((part) => imageOf(part, plane.cluster)),
         ...(hasAddons(topology) ? addonImagesOf(topology) : []),
@@ -397,7 +396,7 @@ const laptop = (topology: Topology, machines: readonly HostSpec[]): HostSpec => 
   ),
   disk: {
     ...laptopDisk(endpointOf(topology)),
-    ...(topology.profile > 1 ? addonFiles(endpointOf(topology)) : {}),
+    ...profileOf(topology).laptopFiles(endpointOf(topology)),
     "/etc/hosts": hostsFile(machines),
     ...(hasAddons(topology) ? { "/etc/resolv.conf": resolvConf } : {}),
   },

@@ -5,12 +5,11 @@ import { millis, seconds, type Micros } from "../base/time.ts"
 import { answerAsk, isProcessAsk, portBinding } from "../containers/programs/contract.ts"
 import { http, portOf, type Incoming } from "../containers/programs/servers/handler.ts"
 import { answerDatagram, isDatagram } from "../net/datagram.ts"
-import { isPublicName, isQuestion, type Answer, type Question } from "../net/resolver.ts"
+import { isPublicName, isQuestion, nodeResolver, type Answer, type Question } from "../net/resolver.ts"
 import type { Context, HostSpec, Program } from "../sim/types.ts"
 import type { Topology } from "./topology.ts"
 
-/** The first is the one in the nodes' /etc/resolv.conf. */
-const resolvers = ["10.0.0.2", "1.1.1.1", "8.8.8.8", "8.8.4.4"]
+const resolvers = [nodeResolver, "1.1.1.1", "8.8.8.8", "8.8.4.4"]
 
 export const exampleAddress = "198.51.100.10"
 

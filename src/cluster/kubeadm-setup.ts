@@ -44,7 +44,7 @@ export const isJoining = ({ disk }: Host): boolean =>
 
 /** Returns the function that finishes each machine of a cluster, after `withNodeFiles`. */
 export function kubeadmSetup(topology: Topology): (spec: HostSpec) => HostSpec {
-  if (!profileOf(topology).switches.nodeBootstrap) return (spec) => spec
+  if (profileOf(topology).firstRelease) return (spec) => spec
   const packages = packageFiles(releaseOf(topology))
   const blank: MachineImage = {
     disk: { [manifestsFolder]: { type: "directory" }, ...kubeletPackageFiles, ...packages },

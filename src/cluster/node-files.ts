@@ -39,7 +39,7 @@ const authoritiesAt = memoised((epoch) => {
 
 /** Adds those files to a machine that has a kubelet. Certificates are issued at the cluster's epoch. */
 export function withNodeFiles(spec: HostSpec, topology: Topology, epochMicros: number): HostSpec {
-  if (!profileOf(topology).switches.configFiles) return spec
+  if (profileOf(topology).firstRelease) return spec
   const cluster = clusterSettingsOf(topology)
   if (spec.facts["role"] === "laptop") return withKubeconfig(spec, cluster, authoritiesAt(String(epochMicros)).ca)
   const isEtcd = spec.facts["role"] === "etcd"

@@ -37,7 +37,7 @@ function runtimeOf({ runtimes = [] }: Topology, { name }: HostSpec): RuntimeName
 
 /** Returns the function that finishes each machine of a cluster, after `kubeadmSetup`. */
 export function runtimeSetup(topology: Topology): (spec: HostSpec) => HostSpec {
-  if (!profileOf(topology).switches.nodeBootstrap) return (spec) => spec
+  if (profileOf(topology).firstRelease) return (spec) => spec
   return (spec) => {
     const containerd = spec.units.find(({ name }) => name === "containerd")
     if (!containerd) return spec

@@ -1,15 +1,17 @@
 import { assert } from "../base/assert.ts"
 import type { JsonObject } from "../base/json.ts"
-import type { HostSpec, Switches } from "../sim/types.ts"
+import type { HostSpec } from "../sim/types.ts"
 import { addonImages, addonsFor } from "./addons/index.ts"
+import { addonFiles } from "./addons/installable.ts"
 import { addonRoles } from "./addons/rbac.ts"
 import { cloudHost, hasCloud } from "./cloud.ts"
 import { internetHosts } from "./internet.ts"
 import type { Topology } from "./topology.ts"
 
 /**
- * The components and behaviour of one generation of clusters. Saved work names its profile, so a released profile
- * never changes: new components go into a new one. See docs/compatibility.md.
+ * The initial data of one generation of clusters. Saved work names its profile, so the data of a released profile never
+ * changes. The engine behaves alike in all of them: a capability is on because its host, add-on, file or flag is there.
+ * See docs/compatibility.md.
  */
 export interface Profile {
   /** Hosts besides the nodes, the load balancer, the registry, the users and the laptop. They come after those. */
@@ -18,41 +20,31 @@ export interface Profile {
   readonly addons: (endpoint: string, clusterCidr: string) => readonly JsonObject[]
   /** The images that every node has before it starts. */
   readonly addonImages: readonly string[]
-  readonly switches: Switches
+  /** Files on the laptop besides the kubeconfig and the examples, by path, given the API server's address. */
+  readonly laptopFiles: (endpoint: string) => Readonly<Record<string, string>>
+  /** The one exception to "data only": see `Setup.firstRelease`. */
+  readonly firstRelease?: true
 }
 
-const profile1: Profile = { extraHosts: () => [], addons: addonsFor, addonImages, switches: {} }
+const profile1: Profile = {
+  extraHosts: () => [],
+  addons: addonsFor,
+  addonImages,
+  laptopFiles: () => ({}),
+  firstRelease: true,
+}
+
 const profile2: Profile = {
-  ...profile1,
   extraHosts: (topology) => [...(hasCloud(topology) ? [cloudHost] : []), ...internetHosts(topology)],
   addons: (endpoint, clusterCidr) => [...addonRoles, ...addonsFor(endpoint, clusterCidr)],
-  switches: {
-    namesPerOwner: true,
-    accessControl: true,
-    corefile: true,
-    hostPorts: true,
-    networkPolicy: true,
-    quietWatches: true,
-    csiStorage: true,
-    nestedShells: true,
-    settledTraffic: true,
-    podLimit: true,
-    ingressTls: true,
-    strictValidation: true,
-    securityContexts: true,
-    resourceLimits: true,
-    nodeBootstrap: true,
-    endpointsMirroring: true,
-    imageCatalogue: true,
-    exportedVariables: true,
-    downloads: true,
-    configFiles: true,
-    bindingsCollection: true,
-    watchBackoffReset: true,
-  },
+  addonImages,
+  laptopFiles: addonFiles,
 }
 
-const profiles: readonly Profile[] = [profile1, profile2]
+/** Not released yet: new hosts, add-ons, files and flags go here. */
+const profile3: Profile = { ...profile2 }
+
+const profiles: readonly Profile[] = [profile1, profile2, profile3]
 
 /** The profile that a topology names. */
 export function profileOf({ profile }: Pick<Topology, "profile">): Profile {

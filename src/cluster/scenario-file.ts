@@ -8,7 +8,7 @@ import { described, type Problem, type Shape } from "../base/shape/shape.ts"
 import { scriptFields, solutionShape } from "../scenarios/script/fields.ts"
 import { withFiles, type Files } from "../scenarios/script/files.ts"
 import { readPlay } from "../scenarios/script/play.ts"
-import { firstProfile } from "./profile-ids.ts"
+import { firstProfile, missingProfileWarning } from "./profile-ids.ts"
 import { unquotedTemplate } from "../scenarios/script/unquoted-template.ts"
 import { copyingMistake } from "../scenarios/script/yaml-mistakes.ts"
 import { readTopology, topologyShape, type Topology } from "./topology.ts"
@@ -102,7 +102,10 @@ export function readSolution(
 }
 
 /** Reads the text of a scenario; or tells all that is wrong with it, by line and field. Never throws. */
-export function readScenario(source: string, files: Files): { readonly scenario: Scenario } | Bad {
+export function readScenario(
+  source: string,
+  files: Files,
+): { readonly scenario: Scenario; readonly warnings: readonly FileProblem[] } | Bad {
   const document = documentOf(source, scenarioShape)
   if ("problems" in document) return document
   const { metadata, spec } = document.value as unknown as {
@@ -129,6 +132,7 @@ export function readScenario(source: string, files: Files): { readonly scenario:
       },
     ])
   const topology = readTopology({ profile: firstProfile, ...(cluster as JsonObject) })
+  const hasProfile = (cluster as JsonObject)["profile"] !== undefined
   return "error" in topology
     ? placed(source, [{ path: "spec.cluster", message: topology.error }])
     : {
@@ -140,6 +144,7 @@ export function readScenario(source: string, files: Files): { readonly scenario:
           debrief: spec.debrief,
           script,
         },
+        warnings: hasProfile ? [] : placed(source, [{ path: "spec.cluster", message: missingProfileWarning }]).problems,
       }
 }
 

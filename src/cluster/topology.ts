@@ -14,7 +14,7 @@ import { firstProfile, latestProfile } from "./profile-ids.ts"
 
 /** What a cluster is made of: one schema for the page, recordings, lessons and scenarios. */
 export interface Topology {
-  /** The generation of hosts, add-ons and switches: see `profiles.ts`. */
+  /** The generation of initial hosts, add-ons, files and flags: see `profiles.ts`. */
   readonly profile: number
   readonly zones: number
   readonly nodes: number
@@ -183,25 +183,25 @@ export function readTopology(value: Json): Topology | { readonly error: string }
     }
   const read = { ...defaultTopology, ...given, etcd, nodeSize: { ...defaultTopology.nodeSize, ...nodeSize } }
   if (read.provider === "cloud" && read.profile === firstProfile)
-    return { error: `topology.provider: cloud needs profile ${latestProfile}` }
+    return { error: "topology.provider: cloud needs profile 2 or later" }
   if (read.etcdTopology === "external" && read.profile === firstProfile)
-    return { error: `topology.etcdTopology: external needs profile ${latestProfile}` }
-  if (read.runtimes && read.profile === firstProfile)
-    return { error: `topology.runtimes: needs profile ${latestProfile}` }
+    return { error: "topology.etcdTopology: external needs profile 2 or later" }
+  if (read.runtimes && read.profile === firstProfile) return { error: "topology.runtimes: needs profile 2 or later" }
   const needsKubeadm = read.setup === "manual" ? "setup" : read.version === undefined ? undefined : "version"
   const hasKubeadm = read.profile > firstProfile && read.controlPlane === "pods" && read.without.length === 0
   if (needsKubeadm && (!hasKubeadm || (nodesPerZone ?? read.nodes) === 0))
     return {
-      error: `topology.${needsKubeadm}: needs a complete cluster of profile ${latestProfile} with at least one worker`,
+      error: `topology.${needsKubeadm}: needs a complete cluster of profile 2 or later with at least one worker`,
     }
   if (read.setup === "manual" && read.provider === "cloud")
     return { error: "topology.setup: a manual setup in the cloud is not simulated" }
-  const invalid = problemOfDeclarations(read.images ?? [], read.profile > firstProfile ? { imageCatalogue: true } : {})
+  const invalid = problemOfDeclarations(read.images ?? [], read.profile === firstProfile)
   if (invalid) return { error: `topology.images${invalid}` }
   const nodes = nodesPerZone === undefined ? read.nodes : nodesPerZone * read.zones
   if (read.autoscaledNodes && !hasCloud({ ...read, nodes }))
     return {
-      error: `topology.autoscaledNodes: needs a complete cluster of profile ${latestProfile} in the cloud, with at least one worker`,
+      error:
+        "topology.autoscaledNodes: needs a complete cluster of profile 2 or later in the cloud, with at least one worker",
     }
   return nodes > nodesMax
     ? {

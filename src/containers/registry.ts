@@ -95,10 +95,10 @@ function answer(state: RegistryState, context: Context, handle: Handle, ask: Reg
   context.timer(`sent/${transfer}`, (context.now + overhead + Math.ceil(ask.bytes / bytesPerMicro)) as Micros, timer)
 }
 
-function manifest({ declared }: RegistryState, { switches }: Context, text: string): RegistryAnswer {
+function manifest({ declared }: RegistryState, { firstRelease }: Context, text: string): RegistryAnswer {
   const reference = parseReference(text)
   if ("error" in reference) return { type: "no repository" }
-  const found = findImage(reference, switches, declared)
+  const found = findImage(reference, firstRelease, declared)
   if (found.type !== "image") return found
   const { image, ...origin } = found
   return { ...origin, type: "manifest", sizeBytes: image.sizeBytes }

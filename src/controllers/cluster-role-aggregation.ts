@@ -8,7 +8,7 @@ import { readOf, settled, sources, type Controller } from "./runtime/contract.ts
 export const clusterRoleAggregation: Controller = {
   name: "clusterrole-aggregation",
   account: "clusterrole-aggregation-controller",
-  needs: "accessControl",
+  notInFirstRelease: true,
   qps: 20,
   burst: 30,
   workers: 5,

@@ -18,7 +18,7 @@ const executables = ["/usr/bin/kubelet", "/bin/kubelet", "kubelet"]
 
 /** The kubelet's configuration from its unit and its files. Undefined if it cannot start; then it has exited. */
 export function startService(context: Context, machine: KubeletConfig): KubeletConfig | undefined {
-  if (!context.switches.configFiles) return machine
+  if (context.firstRelease) return machine
   noteError(context, undefined)
   const argv = commandLine(context, unit)
   const systemdFails = (error: string, status: string): undefined => {

@@ -16,7 +16,7 @@ function latestStages(world: ApiWorld): Readonly<Record<string, readonly string[
 }
 
 test("a Forbidden request stops at authorization, which names the binding that nearly allows it", () => {
-  const world = new ApiWorld({ config: { accessControl: true } })
+  const world = new ApiWorld()
   world.object("POST", `${rbac}/rolebindings`, {
     metadata: { name: "read" },
     roleRef: { kind: "ClusterRole", name: "view" },
@@ -34,7 +34,7 @@ test("a Forbidden request stops at authorization, which names the binding that n
 })
 
 test("validation and admission are told apart", () => {
-  const world = new ApiWorld({ config: { accessControl: true } })
+  const world = new ApiWorld()
   world.account()
   const labels = { "pod-security.kubernetes.io/enforce": "baseline" }
   world.object("PATCH", "/api/v1/namespaces/default", { metadata: { labels } }, "application/merge-patch+json")

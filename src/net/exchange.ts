@@ -99,9 +99,7 @@ export const openAgain = (context: Context, again: OpenAgain): Way => open(conte
 
 function open(context: Context, { source, to, ask, flow, tries, traced, way: tracked }: Omit<OpenAgain, "type">): Way {
   const way = tracked ?? wayOf(context, flow, source, to)
-  const opening: Pick<Passage, "opening"> = context.switches.networkPolicy
-    ? { opening: { source, to, tries, way } }
-    : {}
+  const opening: Pick<Passage, "opening"> = context.firstRelease ? {} : { opening: { source, to, tries, way } }
   if (way.type === "rejected") fail(context, context.self, context.incarnation, ask.tag, refusedBy(to), 40 as Micros)
   else if (way.type === "unreachable")
     fail(context, context.self, context.incarnation, ask.tag, noRoute(to), unreachableMicros)

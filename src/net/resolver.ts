@@ -86,6 +86,9 @@ export const isQuestion = (payload: Json): payload is Question =>
   typeof payload["type"] === "string" &&
   payload["code"] === undefined
 
+/** The name server in the nodes' /etc/resolv.conf. The host `internet` answers at this address. */
+export const nodeResolver = "10.0.0.2"
+
 /** Names under the usual top-level domains, except those reserved for examples, which lessons give to their Ingresses. */
 export const isPublicName = (host: string): boolean =>
   /\.(com|org|net|io|edu|gov|sh|ch|de|uk)\.?$/.test(host) && !/(^|\.)example\./.test(host)

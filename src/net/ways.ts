@@ -45,7 +45,7 @@ export function wayOf(
   const own = ownAddress(context)
   // A Pod's own loopback address is not the node's.
   const isForNode = to.address === own || (isLoopback(to.address) && !arrives)
-  const mapped = isForNode && context.switches.hostPorts ? hostPortTarget(network, to) : undefined
+  const mapped = isForNode ? hostPortTarget(network, to) : undefined
   if (isLoopback(to.address) && !mapped)
     return { type: "to", host: context.host, to, source, masqueraded: false, chains: [] }
   const packet: Packet = { protocol: to.protocol, source, destination: to.address, port: to.port }

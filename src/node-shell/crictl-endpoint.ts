@@ -35,7 +35,7 @@ export function connect(
   const configured = configuredEndpoint(here)
   if (!configured.ok) return configured
   // A node of profile 1 has containerd, and no configuration files.
-  const fallback = context.switches.configFiles ? "" : containerdDefault
+  const fallback = context.firstRelease ? containerdDefault : ""
   const named = given || env["CONTAINER_RUNTIME_ENDPOINT"] || configured.value || fallback
   const endpoint = named || (defaults.find((each) => !connectionError(context, each)) ?? containerdDefault)
   const [runtime, error] = [runtimeAt(endpoint), connectionError(context, endpoint)]

@@ -29,9 +29,9 @@ export function nodeFiles(context: Context, directory: string): FileSystem {
     image: withPodLogs(systemFiles(context.hostName), context),
     clock: fileClock(context),
   }
-  const files = context.switches.securityContexts
-    ? guarded(fileSystem(view), view, { user: rootUser, terminationLog: "" })
-    : fileSystem(view)
+  const files = context.firstRelease
+    ? fileSystem(view)
+    : guarded(fileSystem(view), view, { user: rootUser, terminationLog: "" })
   const telling = (path: string, problem: string | undefined): string | undefined => {
     if (problem === undefined) tellOf(context, normal(absolute(directory, path)))
     return problem

@@ -49,7 +49,7 @@ const operations = {
   facts: (context: Context): NodeFacts => ({
     name: context.hostName,
     address: ownAddress(context),
-    hasKubeadm: context.switches.nodeBootstrap === true && context.processes.some(({ name }) => name === "kubelet"),
+    hasKubeadm: !context.firstRelease && context.processes.some(({ name }) => name === "kubelet"),
     packages: Object.fromEntries(
       packageNames.map((name) => [name, installedPackage(context.disk, name)]),
     ) as NodeFacts["packages"],

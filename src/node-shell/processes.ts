@@ -90,7 +90,7 @@ export const exitErrorOf = ({ disk }: Context, { name, condition }: ProcessFacts
 
 /** The words that a process was started with. */
 export function commandOf({ name, config, parent }: ProcessFacts, context: Context): string {
-  const fromUnit = parent === undefined && context.switches.configFiles ? commandLine(context, name) : undefined
+  const fromUnit = parent === undefined && !context.firstRelease ? commandLine(context, name) : undefined
   if (fromUnit?.ok) return fromUnit.value.join(" ")
   const argv = isObject(config) && Array.isArray(config["argv"]) ? config["argv"].map(String) : []
   return parent === undefined ? unitFileOf(name).command : argv.join(" ") || name

@@ -36,9 +36,9 @@ const notSimulated = (what: string): Done =>
   done(1, "", `docker: ${what} is not simulated; use ps [-a] [-q], images [-q] or logs CONTAINER\n`)
 
 /** Whether a command belongs to a package that the node does not have. Profile 1 has containerd without a package. */
-export function isUninstalled(command: string, { disk, switches }: Context): boolean {
+export function isUninstalled(command: string, { disk, firstRelease }: Context): boolean {
   if (command === "docker") return !disk.read(runtimePackageKey("docker-ce"))
-  return command === "containerd" && switches.nodeBootstrap === true && !disk.read(runtimePackageKey("containerd.io"))
+  return command === "containerd" && !firstRelease && !disk.read(runtimePackageKey("containerd.io"))
 }
 
 /** Shows only what Docker Engine has, whichever runtime the kubelet uses. */

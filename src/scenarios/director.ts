@@ -221,7 +221,7 @@ function set(at: Hand): void {
     (play.manifests.length === 0 || isLate(workloadsMax) || (at.sight.store && isSet(at.sight.store)))
   )
     next("services")
-  const waitsForRules = context.switches.settledTraffic && play.manifests.length > 0 && play.traffic.length > 0
+  const waitsForRules = play.manifests.length > 0 && play.traffic.length > 0
   if (performance.act === "services" && (!waitsForRules || isLate(rulesDelay))) {
     next("traffic")
     for (const users of play.traffic) toTraffic(at, inputOf(users))

@@ -48,9 +48,9 @@ export function begin(at: Hand, name: string, wanted: FaultAct): void {
   const { performance, context } = at
   const recoversAt = wanted.duration === undefined ? undefined : plus(context.now, wanted.duration)
   const fault = faults[wanted.kind]
-  if (fault.needsLimits && !context.switches.resourceLimits)
+  if (fault.needsLimits && context.firstRelease)
     return miss(at, name, `${wanted.kind} needs a cluster of profile 2 or later, which enforces resource limits`)
-  if (fault.needsFiles && !context.switches.configFiles)
+  if (fault.needsFiles && context.firstRelease)
     return miss(at, name, `${wanted.kind} needs a cluster of profile 2 or later`)
   if (fault.needsCloud && !context.machines.some(({ spec }) => spec.virtual))
     return miss(at, name, `${wanted.kind} needs a cluster of profile 2 or later that runs on the cloud`)

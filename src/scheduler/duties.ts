@@ -42,9 +42,9 @@ export const duties: Duties<SchedulerState> = {
   },
 }
 
-const newScheduling = ({ hostName, switches }: Context): Scheduling => ({
+const newScheduling = ({ hostName, firstRelease }: Context): Scheduling => ({
   series: seriesRecorder("default-scheduler", `default-scheduler-${hostName}`, asker),
-  informers: newInformers(switches),
+  informers: newInformers(firstRelease),
   cluster: emptyCluster(),
   queue: emptyQueue(),
   decisions: noDecisions(),

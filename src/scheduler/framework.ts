@@ -22,8 +22,8 @@ export interface Snapshot {
   nominatedOn(node: string): readonly PodInfo[]
   /** Objects of other kinds that say which Pods belong together. */
   list(source: Source): readonly ApiObject[]
-  /** The switch of that name, and with it the CSINode objects. */
-  readonly csiStorage?: boolean
+  /** See `Setup.firstRelease`. There is no CSI storage then, and no CSINode objects. */
+  readonly firstRelease?: boolean
   csiNode?(name: string): ApiObject | undefined
 }
 

@@ -172,7 +172,7 @@ function onPrepared(state: SchedulerState, context: Context, uid: string): void 
   const pod = waiting && podOf(state, waiting.key)
   if (waiting && pod?.metadata.uid === uid && !pod.metadata.deletionTimestamp) {
     const isReady = defaultProfile.plugins.every((plugin) => plugin.isPrepared?.(pod, look(state)) ?? true)
-    const isLate = !isReady && context.now >= waiting.until && context.switches.csiStorage
+    const isLate = !isReady && context.now >= waiting.until && !context.firstRelease
     const error = isLate
       ? "context deadline exceeded"
       : defaultProfile.plugins.map((plugin) => plugin.preBindError?.(pod, waiting.node, look(state))).find(Boolean)

@@ -43,7 +43,7 @@ function snapshotFor(item: Case, nodes: readonly Node[]): Snapshot {
     storageclasses: listOf(item, "storageClasses"),
   }
   const csiNode = (name: string) => listOf(item, "csiNodes").find(({ metadata }) => metadata.name === name)
-  return { ...snapshotOf(cluster, (source) => objects[source] ?? []), csiStorage: true, csiNode }
+  return { ...snapshotOf(cluster, (source) => objects[source] ?? []), csiNode }
 }
 
 /** The reasons against each node. */

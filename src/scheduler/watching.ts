@@ -3,7 +3,7 @@ import type { Node } from "../api/kinds/core/node.ts"
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import type { ApiObject } from "../api/meta.ts"
 import { informer, objectsOf, type Change, type Informer, type Watched } from "../client/informer.ts"
-import type { Context, Switches } from "../sim/types.ts"
+import type { Context } from "../sim/types.ts"
 import { asker } from "./asker.ts"
 import { forget, forgetNomination, nominate, removeNode, setNode, setPod, snapshotOf } from "./cluster.ts"
 import type { Happening, Snapshot, Source } from "./framework.ts"
@@ -42,10 +42,10 @@ const watched: Readonly<Record<"pods" | "nodes" | "csinodes" | Source, Watched>>
 }
 
 /** Informers of all that the scheduler looks at, as far as the cluster serves it. */
-export function newInformers({ csiStorage }: Switches): Readonly<Record<string, Informer>> {
+export function newInformers(firstRelease: boolean): Readonly<Record<string, Informer>> {
   const served = Object.entries(watched).filter(
     ([name, { group, version, plural }]) =>
-      builtinRegistry.byResource(group, version, plural) && (csiStorage || name !== "csinodes"),
+      builtinRegistry.byResource(group, version, plural) && !(firstRelease && name === "csinodes"),
   )
   return Object.fromEntries(
     served.map(([name, what]) => [name, informer(name, what, { ...asker, name: "shared-informers" })]),
@@ -58,7 +58,7 @@ export function look({ cluster, informers }: SchedulerState): Snapshot {
     return found ? objectsOf<ApiObject>(found) : []
   })
   const csiNodes = informers["csinodes"]
-  return csiNodes ? { ...snapshot, csiStorage: true, csiNode: (name) => csiNodes.cache.get(name) } : snapshot
+  return csiNodes ? { ...snapshot, csiNode: (name) => csiNodes.cache.get(name) } : { ...snapshot, firstRelease: true }
 }
 
 export const podOf = ({ informers }: SchedulerState, key: string): Pod | undefined =>
@@ -76,8 +76,8 @@ export function onChanges(state: SchedulerState, context: Context, name: string,
   }
 }
 
-const isStorage = (name: string, { switches }: Context): boolean =>
-  name.startsWith("persistentvolume") || (switches.csiStorage === true && ["storageclasses", "csinodes"].includes(name))
+const isStorage = (name: string, { firstRelease }: Context): boolean =>
+  name.startsWith("persistentvolume") || (!firstRelease && ["storageclasses", "csinodes"].includes(name))
 
 function onNode(state: SchedulerState, context: Context, before: Node | undefined, after: Node | undefined): void {
   if (after) setNode(state.cluster, after)

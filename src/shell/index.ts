@@ -20,7 +20,6 @@ export { withDescriptors } from "./variables.ts"
 export {
   absolute,
   inheritedFrom,
-  initialOptions,
   newShell,
   subshellOf,
   tidy,

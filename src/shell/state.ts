@@ -68,10 +68,6 @@ export function inheritedFrom(state: Inherited): Inherited {
 export const subshellOf = (state: ShellState, fields: Partial<ShellState>): ShellState =>
   newShell({}, [], "/", { ...inheritedFrom(state), dialect: state.dialect, code: state.code, ...fields })
 
-/** The options of a new shell. In the first cluster profile every variable is exported. */
-export const initialOptions = (switches: { readonly exportedVariables?: true }): readonly ShellOption[] =>
-  switches.exportedVariables ? [] : ["allexport"]
-
 /** Whose words it uses where something goes wrong. */
 export type Dialect = "sh" | "bash"
 

@@ -20,7 +20,6 @@ import {
   type HostId,
   type ProcessFacts,
   type State,
-  type Switches,
 } from "./types.ts"
 
 /** Checkpoints copy every stream, and a CronJob creates owners without end: later owners share one stream. */
@@ -110,8 +109,8 @@ export class Running implements Context {
     return this.#kernel.fabric
   }
 
-  get switches(): Switches {
-    return this.#kernel.setup.switches ?? {}
+  get firstRelease(): boolean {
+    return this.#kernel.setup.firstRelease ?? false
   }
 
   get epochMicros(): number {
@@ -242,7 +241,7 @@ export class Running implements Context {
   drawFor(owner: string, purpose: string, below: number): number {
     const own = `${purpose}/${owner}`
     const { streams } = this.actor
-    const hasOwn = this.switches.namesPerOwner && (streams.size < streamsMax || streams.has(own))
+    const hasOwn = !this.firstRelease && (streams.size < streamsMax || streams.has(own))
     return this.draw(hasOwn ? own : purpose, below)
   }
 

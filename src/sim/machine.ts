@@ -1,19 +1,7 @@
 import type { Json } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
 import type { Actor, Chance, Host } from "./host.ts"
-import type {
-  ActorId,
-  Body,
-  Event,
-  EventId,
-  Evidence,
-  Fabric,
-  HostId,
-  HostSpec,
-  Program,
-  State,
-  Switches,
-} from "./types.ts"
+import type { ActorId, Body, Event, EventId, Evidence, Fabric, HostId, HostSpec, Program, State } from "./types.ts"
 import type { Table } from "../base/table.ts"
 
 /** A host as far as every shard knows it. */
@@ -40,7 +28,11 @@ export interface Setup {
   readonly change?: (members: readonly Member[], body: Body) => Change | undefined
   readonly programs: Readonly<Record<string, Program>>
   readonly fabric: Fabric
-  readonly switches?: Switches
+  /**
+   * Leaves out the enforcement that the first release lacked, so that its lessons do not meet RBAC or limits. Only
+   * cluster profile 1 sets it. Do not add uses: corrections apply to every profile (docs/compatibility.md).
+   */
+  readonly firstRelease?: boolean
   /** Picks the outcomes of inputs from what programs output. Checkpoints keep them, and no program can read them. */
   readonly noteOutcome?: (outcomes: Table<string, string>, output: Json) => void
   /** Which hosts run in this kernel; all where it is left out. */

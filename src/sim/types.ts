@@ -128,7 +128,8 @@ export interface Context {
   readonly epochMicros: number
   /** Whether components assert their invariants. The checks only read, so a history is the same either way. */
   readonly strict: boolean
-  readonly switches: Switches
+  /** See `Setup.firstRelease`. */
+  readonly firstRelease: boolean
   /** Every machine that there ever was, in order: host 1 first. */
   readonly machines: readonly { readonly spec: HostSpec; readonly removed: boolean }[]
 
@@ -317,52 +318,4 @@ export interface Fabric {
   refuse(stack: Context, event: Event): void
   /** A process of a live host ended: its peers learn what the operating system tells them. */
   ended(stack: Context, state: State): void
-}
-
-/** Behaviour that differs between cluster profiles. An absent switch means the behaviour of the first release. */
-export interface Switches {
-  /** Generated names come from one random stream per owner instead of one per API server. */
-  readonly namesPerOwner?: true
-  /** Images have their published tags, and their servers read their configuration and keep data. */
-  readonly imageCatalogue?: true
-  /** Nodes have kubeadm's files, and components read their flags, configuration, kubeconfigs and certificates. */
-  readonly configFiles?: true
-  /** Commands inherit only the shell variables that were exported. */
-  readonly exportedVariables?: true
-  /** A URL that a typed command reads is downloaded by the page. */
-  readonly downloads?: true
-  /** The API server drops fields of disabled feature gates, checks StatefulSet names and CEL more closely, and lets a deletion lengthen a grace period of 0. */
-  readonly strictValidation?: true
-  /** Containers run as the user of their security context or image, and file modes and owners are enforced. */
-  readonly securityContexts?: true
-  /** Containers have control groups: limits are enforced, CPUs are shared, and the kubelet evicts and resizes Pods. */
-  readonly resourceLimits?: true
-  /** Nodes have kubeadm and its packages, and can join with a bootstrap token. A Node is NotReady without a CNI configuration. */
-  readonly nodeBootstrap?: true
-  /** The Endpoints of a Service without a selector are mirrored into EndpointSlices. */
-  readonly endpointsMirroring?: true
-  /** RBAC, the Node authorizer, Pod Security, admission policies and webhooks are enforced, and certificates are signed. */
-  readonly accessControl?: true
-  /** The API server refuses Pods beyond what a browser can simulate. */
-  readonly podLimit?: true
-  /** ingress-nginx serves HTTPS, redirects to it, and forwards methods, headers and bodies. */
-  readonly ingressTls?: true
-  /** CoreDNS obeys its whole Corefile, and forwards names outside the cluster. */
-  readonly corefile?: true
-  /** A node forwards a `hostPort` to its Pod. */
-  readonly hostPorts?: true
-  /** kindnet enforces NetworkPolicies on new connections. */
-  readonly networkPolicy?: true
-  /** kindnet is not sent the updates of Nodes that it would ignore. */
-  readonly quietWatches?: true
-  /** CSI volumes are attached and mounted, claims expand, released volumes are reclaimed, and NFS needs a server. */
-  readonly csiStorage?: true
-  /** In a container, a shell that a script or another shell starts at a terminal is interactive. */
-  readonly nestedShells?: true
-  /** Creating a Binding in the `bindings` collection assigns its Pod, as the Pod's `binding` subresource does. */
-  readonly bindingsCollection?: true
-  /** A scenario's traffic starts only once kube-proxy has had time to write the rules for its ready Pods. */
-  readonly settledTraffic?: true
-  /** An informer's backoff starts over every two minutes of an outage, as in client-go. */
-  readonly watchBackoffReset?: true
 }

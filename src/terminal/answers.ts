@@ -302,7 +302,7 @@ export function tell(at: Terminal, flow: number, items: readonly unknown[]): voi
 function canDownload({ state, context }: Terminal, name: string): boolean {
   const run = state.runs.get(name)
   const isTyped = run?.shell !== undefined && run.by === undefined && !run.closed
-  return context.switches.downloads === true && context.hostName === "laptop" && isTyped && !state.sessions.has(name)
+  return !context.firstRelease && context.hostName === "laptop" && isTyped && !state.sessions.has(name)
 }
 
 export function disconnect(state: TerminalState, connection: string): void {

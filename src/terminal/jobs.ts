@@ -6,7 +6,6 @@ import {
   advance,
   aliased,
   compile,
-  initialOptions,
   newShell,
   subshellOf,
   type Script,
@@ -226,14 +225,7 @@ function startScript(
   let depth = -1
   for (let each = number; each > 0; each = state.processes.get(each)?.parent ?? 0) depth++
   const script = depth > depthMax ? { error: "bash: scripts are nested too deep" } : compiled(text, {})
-  const isLegacy = !context.switches.exportedVariables
-  const functions = isLegacy ? (shellOf(state, state.processes.get(number)?.parent ?? 0)?.state.functions ?? {}) : {}
-  const fields = {
-    dialect: "bash",
-    open: true,
-    functions,
-    options: [...initialOptions(context.switches), ...options],
-  } as const
+  const fields = { dialect: "bash", open: true, options } as const
   const shell = newShell(variables, parameters, directory, { ...fields, code: "error" in script ? 2 : 0 })
   change(state, number, {
     doing: { type: "shell", script: "error" in script ? [] : script, state: shell, waits: undefined },

@@ -1,6 +1,6 @@
 import { isExchange } from "../net/exchange.ts"
 import { listen, receive } from "../net/rpc.ts"
-import { initialOptions, isBegun, newShell } from "../shell/index.ts"
+import { isBegun, newShell } from "../shell/index.ts"
 import type { TerminalInput } from "../shell/terminal.ts"
 import type { FlowTimer } from "../sim/flows.ts"
 import type { Body, Program } from "../sim/types.ts"
@@ -131,7 +131,6 @@ function begin(at: Terminal, run: string, line: string): void {
   const shell = newShell(own.variables, ["bash"], own.directory, {
     dialect: "bash",
     open: true,
-    options: initialOptions(at.context.switches),
     ...own,
   })
   if (name !== undefined && !at.state.shells.has(name) && at.state.shells.size >= shellsMax)

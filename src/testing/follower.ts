@@ -8,15 +8,7 @@ import { apiClient, ask, asker, hear, type ApiClient, type Ask, type Asker } fro
 import { concerns, follow, hearInformer, informer, type Change, type Informer } from "../client/informer.ts"
 import { fabric } from "../net/fabric.ts"
 import { noSockets, type Sockets } from "../net/sockets.ts"
-import {
-  actorId,
-  type ActorId,
-  type Body,
-  type HostId,
-  type HostSpec,
-  type Program,
-  type Switches,
-} from "../sim/types.ts"
+import { actorId, type ActorId, type Body, type HostId, type HostSpec, type Program } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
 import { etcd } from "../etcd/etcd.ts"
 import type { Asked } from "./scripted-server.ts"
@@ -106,13 +98,11 @@ export class FollowerWorld {
     config = {},
     server = apiServer as Program,
     listener = follower as Program,
-    switches = {},
   }: {
     readonly seed?: number
     readonly config?: Json
     readonly server?: Program
     readonly listener?: Program
-    readonly switches?: Switches
   } = {}) {
     const host = (
       name: string,
@@ -153,7 +143,6 @@ export class FollowerWorld {
       programs,
       fabric: fabric(),
       strict: true,
-      switches,
     })
     this.run(seconds(4))
   }

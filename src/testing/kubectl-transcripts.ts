@@ -45,7 +45,7 @@ const bySetup = "?fieldManager=setup"
 
 /** An API server that holds the recording's fixed state, and kubectl before it, in the recording's folder. */
 export class Recorded {
-  readonly #world = new ApiWorld({ config: { accessControl: true }, strict: false })
+  readonly #world = new ApiWorld({ strict: false })
   readonly #files: Readonly<Record<string, string>>
   /** As commands have left it. */
   #kubeconfig = JSON.stringify(recordersConfig)

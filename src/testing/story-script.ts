@@ -11,9 +11,6 @@ import type { Story } from "../why/contract.ts"
 import { storyOf } from "../why/story.ts"
 import { Past } from "../why/past.ts"
 
-/** Explanations quote generated names and times, which only a released profile keeps fixed. */
-const topology = { ...defaultTopology, profile: 1 }
-
 /**
  * Runs a script of learner actions on a full cluster, and returns the explanation for each `why` line.
  * Lines: `run 30s`; `apply NAME` of a manifest; `kubectl …`; `crash|hang|resume|restart HOST`;
@@ -29,7 +26,7 @@ export class StoryScript {
   constructor(manifests: Readonly<Record<string, JsonObject>>, machines: ConstructorParameters<typeof Past>[1]) {
     this.#manifests = manifests
     this.past = new Past(
-      openCluster(topology, { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true }).setup,
+      openCluster(defaultTopology, { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true }).setup,
       machines,
     )
     this.past.run(seconds(60))
@@ -78,7 +75,7 @@ export class StoryScript {
   }
 
   #type(line: string, stdin?: string): void {
-    this.#input(actorId(laptopOf(topology), 1), {
+    this.#input(actorId(laptopOf(defaultTopology), 1), {
       type: "terminal/line",
       run: `${this.past.world.inputs.length}`,
       line,

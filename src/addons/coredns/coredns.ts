@@ -3,22 +3,20 @@ import { bytesToHex } from "@noble/hashes/utils.js"
 import { codesOf } from "../../api/x509/der.ts"
 import { utf8 } from "../../base/base64.ts"
 import { deepFreeze } from "../../base/freeze.ts"
-import { refusal, success, type Result } from "../../base/result.ts"
+import { refusal, type Result } from "../../base/result.ts"
 import type { Micros } from "../../base/time.ts"
 import { apiClient, asker, hear, type ApiClient } from "../../client/api-client.ts"
 import { concerns, follow, hearInformer, informer, objectsOf, type Informer } from "../../client/informer.ts"
-import { answerDatagram, isDatagram, type Datagram } from "../../net/datagram.ts"
-import { isQuestion, type Answer, type Question } from "../../net/resolver.ts"
+import { isDatagram } from "../../net/datagram.ts"
+import { isQuestion } from "../../net/resolver.ts"
 import { noSockets, type Sockets } from "../../net/sockets.ts"
 import type { Context, Program } from "../../sim/types.ts"
 import { fileOf, say, type ProcessConfig } from "../../containers/programs/contract.ts"
 import type { EndpointSlice, Service } from "../kube-proxy/services.ts"
-import { emptyAnswer } from "./chain.ts"
-import { dnsPort, readCorefile, type Corefile } from "./corefile.ts"
-import { readFirstCorefile } from "./first-corefile.ts"
+import { readCorefile, type Corefile } from "./corefile.ts"
 import { hearQueries, noQueries, probeForLoops, type Queries, type Resolver } from "./queries.ts"
 import { countQuery, newQueryMemory, type QueryMemory } from "./query-memory.ts"
-import { answerOf, serviceOf, type Zone } from "./records.ts"
+import { serviceOf, type Zone } from "./records.ts"
 import { corefilePath } from "./syntax.ts"
 
 interface CoreDnsState {
@@ -86,10 +84,7 @@ export const coreDns: Program<CoreDnsState> = {
   handle(state, body, context) {
     if (body.type === "coredns/exit") return context.exit(1)
     reloadIfDue(state, context)
-    if (isDatagram(body) && isQuestion(body.payload)) {
-      countQuery(state.memory, context)
-      if (!context.switches.corefile) return answerInFirstProfile(state, context, body, body.payload)
-    }
+    if (isDatagram(body) && isQuestion(body.payload)) countQuery(state.memory, context)
     if (hearQueries(resolverOf(state, context), body)) return
     const heard = hear(context, state.net, state.client, body)?.heard ?? []
     for (const own of [state.services, state.slices, state.namespaces])
@@ -107,12 +102,7 @@ export const isHealthy = ({ corefile }: CoreDnsState): boolean => corefile.healt
 
 function load({ text, config }: CoreDnsState, context: Context): Result<Corefile> {
   if (text === undefined) return refusal(`open ${corefilePath}: no such file or directory`)
-  if (context.switches.corefile) return readCorefile(text, (path) => fileOf(context, config, path))
-  const read = readFirstCorefile(text)
-  if (!read.ok) return read
-  const { domain, ttl, notSimulated } = read.value
-  const kubernetes = { zones: domain === undefined ? [] : [domain], ttl, pods: true, fallthrough: [] }
-  return success({ ...noCorefile, notSimulated, servers: [{ zone: "", port: dnsPort, kubernetes }] })
+  return readCorefile(text, (path) => fileOf(context, config, path))
 }
 
 const checksumLine = ({ text = "" }: CoreDnsState, { reloadMicros }: Corefile): string =>
@@ -127,8 +117,7 @@ function serve(state: CoreDnsState, context: Context, corefile: Corefile): void 
   if (corefile.notSimulated.length > 0)
     say(context, config, `[INFO] not simulated: ${corefile.notSimulated.join(", ")}\n`)
   for (const { port } of corefile.servers)
-    for (const protocol of context.switches.corefile ? ["udp", "tcp"] : ["udp"])
-      context.bind(`${protocol}/${config.address}:${port}`)
+    for (const protocol of ["udp", "tcp"]) context.bind(`${protocol}/${config.address}:${port}`)
   probeForLoops(resolverOf(state, context))
 }
 
@@ -158,19 +147,6 @@ const resolverOf = (state: CoreDnsState, context: Context): Resolver => ({
   queries: state.queries,
   records: (domain, ttl) => zoneOf(state, domain, ttl),
 })
-
-/** Cluster profile 1 has no upstream server, so names outside the cluster fail at once. */
-function answerInFirstProfile(state: CoreDnsState, context: Context, datagram: Datagram, question: Question): void {
-  const { zones: [domain] = [], ttl = 0 } = state.corefile.servers[0]?.kubernetes ?? {}
-  const zone = domain === undefined ? undefined : zoneOf(state, domain, ttl)
-  const answer: Answer =
-    (zone && answerOf(question, zone)) ??
-    emptyAnswer(question, /\.[a-z]+$/i.test(question.name) ? "SERVFAIL" : "NXDOMAIN")
-  const { addresses } = answer
-  const turn = addresses.length > 1 ? context.draw("loadbalance", addresses.length) : 0
-  const rotated = [...addresses.slice(turn), ...addresses.slice(0, turn)]
-  answerDatagram(context, datagram, deepFreeze({ ...answer, addresses: rotated }))
-}
 
 function zoneOf(state: CoreDnsState, domain: string, ttl: number): Zone | undefined {
   const { services, slices, namespaces } = state

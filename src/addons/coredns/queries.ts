@@ -7,7 +7,8 @@ import { portOf, type IncomingProtocol } from "../../containers/programs/servers
 import { noteFlow } from "../../net/conntrack.ts"
 import { answerDatagram, isDatagram, isDatagramRefused, sendDatagram, type Datagram } from "../../net/datagram.ts"
 import { sourcePortOf } from "../../net/host-network.ts"
-import { hasRecords, isAnswer, isQuestion, type Answer, type Question } from "../../net/resolver.ts"
+import { hostAt } from "../../net/places.ts"
+import { hasRecords, isAnswer, isQuestion, nodeResolver, type Answer, type Question } from "../../net/resolver.ts"
 import { isLoopback } from "../../net/ways.ts"
 import type { Body, Context } from "../../sim/types.ts"
 import { cached, store, type AnswerCache } from "./cache.ts"
@@ -154,6 +155,8 @@ function send(resolver: Resolver, forwarded: Forwarded): void {
   const { context, config, queries } = resolver
   const { query, name, upstreams } = forwarded
   const { address, port } = upstreams[0] ?? { address: "", port: 0 }
+  if (address === nodeResolver && hostAt(context, address) === undefined)
+    return complete(resolver, query, answerWithoutInternet(query.question, name))
   const hops = (query.question.hops ?? 0) + 1
   if (hops > hopsMax) return fail(resolver, query, "forwarding loop: running out of memory is not simulated")
   if (queries.forwarded.size >= concurrentMax) return complete(resolver, query, emptyAnswer(query.question, "REFUSED"))
@@ -163,6 +166,10 @@ function send(resolver: Resolver, forwarded: Forwarded): void {
   sendDatagram(context, isLoopback(address) ? config.address : address, port, Object.freeze(question), config.address)
   context.round(`upstream/${timeout.id}`, plus(context.now, upstreamTimeout), timeout)
 }
+
+/** In a cluster without the host `internet`, outside names fail at once instead of waiting for a server that is not simulated. */
+const answerWithoutInternet = (question: Question, name: string): Answer =>
+  emptyAnswer(question, /\.[a-z]+$/i.test(name) ? "SERVFAIL" : "NXDOMAIN")
 
 function take({ context, queries }: Resolver, id: number): Forwarded | undefined {
   const forwarded = queries.forwarded.get(id)

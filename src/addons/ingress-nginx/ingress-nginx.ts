@@ -48,8 +48,7 @@ interface IngressState {
   readonly classes: Informer
   readonly services: Informer
   readonly slices: Informer
-  /** Absent in cluster profile 1, which has no TLS. */
-  readonly secrets?: Informer
+  readonly secrets: Informer
   /** The certificate warnings that were logged last. */
   warnings?: readonly string[]
   next: number
@@ -106,11 +105,9 @@ export const ingressNginx: Program<IngressState> = {
       classes: watched("networking.k8s.io", "ingressclasses", false),
       services: watched("", "services"),
       slices: watched("discovery.k8s.io", "endpointslices"),
-      ...(context.switches.ingressTls && { secrets: watched("", "secrets") }),
+      secrets: watched("", "secrets"),
     }
-    const free = [httpPort, healthPort, ...(state.secrets ? [httpsPort] : [])].every((each) =>
-      context.bind(portBinding(own.address, each)),
-    )
+    const free = [httpPort, healthPort, httpsPort].every((each) => context.bind(portBinding(own.address, each)))
     say(
       context,
       own,
@@ -152,14 +149,14 @@ const informersOf = ({ ingresses, classes, services, slices, secrets }: IngressS
   classes,
   services,
   slices,
-  ...(secrets ? [secrets] : []),
+  secrets,
 ]
 
 const certificateOf = (state: IngressState, host: string): Result<string> | undefined =>
-  state.secrets && certificateFor(ownIngresses(state), host, (key) => state.secrets?.cache.get(key))
+  certificateFor(ownIngresses(state), host, (key) => state.secrets.cache.get(key))
 
 function warnOfCertificates(state: IngressState, context: Context): void {
-  if (!state.secrets?.synced) return
+  if (!state.secrets.synced) return
   const hosts = ownIngresses(state).flatMap(({ spec }) => (spec?.rules ?? []).flatMap(({ host }) => host ?? []))
   const warnings = [...new Set(hosts)].flatMap((host) => {
     const certificate = certificateOf(state, host)
@@ -175,7 +172,7 @@ const isHttps = ({ binding }: PortAsk): boolean => binding.endsWith(`:${httpsPor
 function handshake(state: IngressState, context: Context, serverName: string): NonNullable<TlsReply["tls"]> {
   const own = certificateOf(state, serverName)
   if (own?.ok) return { certificate: own.value }
-  const secret = state.secrets?.cache.get(goFlags(state.config.argv)["default-ssl-certificate"] ?? "")
+  const secret = state.secrets.cache.get(goFlags(state.config.argv)["default-ssl-certificate"] ?? "")
   const usual = secret && certificateIn(secret as unknown as JsonObject)
   return { certificate: usual?.ok ? usual.value : fakeCertificate(context.epochMicros + state.startedAt) }
 }
@@ -213,7 +210,7 @@ function onAsk(state: IngressState, context: Context, asked: ProcessAsk): void {
   const route = routeOf(ownIngresses(state), asked.host ?? "", asked.path)
   if (!route) return answerAsk(context, asked, page(404, "Not Found"))
   const { host = "", path, tls } = asked
-  if (state.secrets && !tls && redirectsToHttps(route.ingress, certificateOf(state, host) !== undefined)) {
+  if (!tls && redirectsToHttps(route.ingress, certificateOf(state, host) !== undefined)) {
     const headers = { location: `https://${host}${path}` }
     return answerAsk(context, asked, { ...page(308, "Permanent Redirect"), headers })
   }
@@ -262,7 +259,7 @@ function send(state: IngressState, context: Context, number: number): void {
       agent: asked.agent,
       client: asked.client,
       host: asked.host,
-      ...(state.secrets && forwarded(asked)),
+      ...forwarded(asked),
     } as Body & { readonly tag: string },
     asked.passage?.steps !== undefined,
   )

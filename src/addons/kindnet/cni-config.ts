@@ -4,7 +4,7 @@ import { noticeOf, type Context, type FileChanged } from "../../sim/types.ts"
 
 /** Writes the node's CNI configuration, which is what makes a new Node Ready. */
 export function writeCniConfig(context: Context, podCidr: string | undefined): void {
-  if (!context.switches.nodeBootstrap || podCidr === undefined) return
+  if (context.firstRelease || podCidr === undefined) return
   const isFirst = !hasCniConfig(context.disk)
   context.disk.write(kindnetConfigPath, kindnetConfig(podCidr))
   const changed: FileChanged & LocalNews = {

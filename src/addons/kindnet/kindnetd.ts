@@ -33,9 +33,14 @@ interface KindnetState {
 /** It looks so often whether its routes are still there. */
 const lookPeriod = seconds(10)
 
-const allNodes: Watched = Object.freeze({ group: "", version: "v1", plural: "nodes", namespaced: false })
 /** Every node's agent watches every Node, so sending each heartbeat to all of them would cost the square of their number. */
-const nodeRoutes: Watched = deepFreeze({ ...allNodes, reads: ["spec.podCIDR", "status.addresses"] })
+const nodeRoutes: Watched = deepFreeze({
+  group: "",
+  version: "v1",
+  plural: "nodes",
+  namespaced: false,
+  reads: ["spec.podCIDR", "status.addresses"],
+})
 
 type Node = ApiObject & {
   readonly spec?: { readonly podCIDR?: string }
@@ -63,12 +68,12 @@ export const kindnetd: Program<KindnetState> = {
     const state: KindnetState = {
       net: noSockets(),
       client: apiClient([server], limited ?? true),
-      nodes: informer("nodes", context.switches.quietWatches ? nodeRoutes : allNodes, own),
+      nodes: informer("nodes", nodeRoutes, own),
       origin: context.now,
     }
     context.bind(routesNotice)
     follow(context, state.net, state.client, state.nodes)
-    if (context.switches.networkPolicy) state.networkPolicies = watchPolicies(context, state, own)
+    if (!context.firstRelease) state.networkPolicies = watchPolicies(context, state, own)
     return state
   },
   handle(state, body, context) {

@@ -88,7 +88,12 @@ export function* newObject(exchange: Exchange, body: ApiObject, owners: Owners =
       }) as number,
     )
   fillForCreate(draft, yield* newUid(), now)
-  const context = { subresource: info.subresource, now, lenient: exchange.config.lenient, user: exchange.request.user }
+  const context = {
+    subresource: info.subresource,
+    now,
+    lenient: exchange.config.firstRelease,
+    user: exchange.request.user,
+  }
   prepareForCreate(kind, draft, context)
   const unallocated = yield* allocate(exchange, draft, undefined)
   if (unallocated) return unallocated
@@ -99,7 +104,7 @@ export function* newObject(exchange: Exchange, body: ApiObject, owners: Owners =
   warnings.push(
     ...warningsOf(kind, draft),
     ...(yield* podLimitWarnings(exchange, draft)),
-    ...notSimulatedWarnings(kind, draft, undefined, exchange.config.enforcesLimits),
+    ...notSimulatedWarnings(kind, draft, undefined, exchange.config.firstRelease),
   )
   // Upstream it is the store that says so, and in a dry run nobody asks it.
   if (metadata.resourceVersion && !exchange.dryRun)

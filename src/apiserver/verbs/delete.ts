@@ -95,7 +95,7 @@ function changeOf({ resource, config }: Exchange, options: DeleteOptions, curren
   const pending = finalizers.length > 0
   if (pending || current.metadata.finalizers) draft.metadata.finalizers = finalizers
   // In profile 1, a request cannot lengthen a terminationGracePeriodSeconds of 0.
-  const requested = config.lenient ? undefined : options.gracePeriodSeconds
+  const requested = config.firstRelease ? undefined : options.gracePeriodSeconds
   const grace = markGraceful(draft, options, resource.kind.gracePeriodSeconds(current, requested), now)
   // One that nothing holds any more was to be gone at once: its server ended between marking and removing it. (Upstream waits for the next update.)
   if (grace === "pending")

@@ -50,7 +50,7 @@ function checkScenario(
   const problems =
     "problems" in read
       ? read.problems.map(({ path, message, ...at }) => ({ ...error(path, message), ...(path === "" ? { at } : {}) }))
-      : []
+      : read.warnings.map(({ path, message }) => warning(path, message))
   return {
     index: 0,
     line,

@@ -6,7 +6,7 @@ import { CliError, reportingErrors } from "../errors.ts"
 import { parseFlags } from "../flags.ts"
 import { builtSite, isClone, packageRoot } from "../site/built-site.ts"
 import { writeSite } from "../site/write-site.ts"
-import { courseProblems, readCourse } from "../site/course.ts"
+import { courseProblems, courseWarnings, readCourse } from "../site/course.ts"
 import { scormPackage, writePackage } from "../site/scorm.ts"
 import { builtinLessons } from "../lesson-folders.ts"
 import { withCourse } from "../../tools/site-course.ts"
@@ -63,6 +63,7 @@ function validCourse(directory: string): Library {
   const problems = courseProblems(course, directory)
   if (problems.length > 0)
     throw new CliError(["the course has errors, so nothing was written:", ...problems].join("\n"))
+  for (const warning of courseWarnings(course, directory)) console.error(warning)
   return course
 }
 

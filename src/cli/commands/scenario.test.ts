@@ -63,12 +63,12 @@ it("a broken file is told by line and field, and nothing is played", async () =>
   expect(said.at(-1)).toMatch(/--seeds: must be a whole number/)
 })
 
-function written(spec: string): string {
+function written(spec: string, cluster = "{profile: 3}"): string {
   const place = mkdtempSync(join(tmpdir(), "orrery-"))
   onTestFinished(() => rmSync(place, { recursive: true }))
   writeFileSync(
     join(place, "own.yaml"),
-    `apiVersion: orrery.dev/v1alpha1\nkind: Scenario\nmetadata: {name: own}\nspec:\n  goals: [{name: waited, expect: "elapsed > duration('5s')"}]\n  ${spec}\n`,
+    `apiVersion: orrery.dev/v1alpha1\nkind: Scenario\nmetadata: {name: own}\nspec:\n  goals: [{name: waited, expect: "elapsed > duration('5s')"}]\n  ${spec}\n  cluster: ${cluster}\n`,
   )
   return join(place, "own.yaml")
 }
@@ -86,5 +86,12 @@ it("warns once about a selector that never matches, and still passes", async () 
   expect(await scenarioCommand.run(["run", file, "--seeds", "2"])).toBe(0)
   expect(said.filter((line) => line.startsWith("warning"))).toEqual([
     expect.stringMatching(/own\.yaml:6:\d+: spec\.timeline\[0\]\.when: never matched: .* app=wbe/),
+  ])
+})
+
+it("warns if the scenario names no profile", async () => {
+  expect(await scenarioCommand.run(["run", written("seed: 1", "{nodes: 1}")])).toBe(0)
+  expect(said.filter((line) => line.startsWith("warning"))).toEqual([
+    expect.stringMatching(/own\.yaml:7:\d+: spec\.cluster: no profile is set.* Set profile: 3/),
   ])
 })

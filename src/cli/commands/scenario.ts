@@ -112,6 +112,8 @@ function read(args: readonly string[]): Asked {
 interface Opened {
   readonly scenario: Scenario
   readonly script: JsonObject
+  /** Found by reading the file, without running it. */
+  readonly fileWarnings: readonly string[]
 }
 
 /** Reads the files; or tells what is wrong with them, a line each. */
@@ -123,11 +125,12 @@ function open({ file, solution }: Pick<Asked, "file" | "solution">): Opened | re
       manifestProblems(join(dirname(file), text(name)), text(manifest)),
     )
     if (refused.length > 0) return refused
-    if (solution === undefined) return { scenario: read.scenario, script: read.scenario.script }
+    const fileWarnings = read.warnings.map((warning) => problemText(file, warning))
+    if (solution === undefined) return { scenario: read.scenario, script: read.scenario.script, fileWarnings }
     const solved = readSolution(textOf(solution), besides(solution), read.scenario)
     return "problems" in solved
       ? solved.problems.map((problem) => problemText(solution, problem))
-      : { scenario: read.scenario, script: solved.script }
+      : { scenario: read.scenario, script: solved.script, fileWarnings }
   } catch (error) {
     return [reasonOf(error)]
   }
@@ -171,7 +174,7 @@ interface Verdict {
 
 async function play(
   { file, solution, seeds, from, json, record }: Asked,
-  { scenario, script }: Opened,
+  { scenario, script, fileWarnings }: Opened,
 ): Promise<number> {
   const theatre = new Theatre(scenario.topology)
   const first = from ?? scenario.seed
@@ -206,7 +209,7 @@ async function play(
       )
   }
   const passed = verdicts.filter(({ verdict }) => verdict === "passed").length
-  const warnings = warningLines(suspected ?? [], file, solution).filter(
+  const warnings = [...fileWarnings, ...warningLines(suspected ?? [], file, solution)].filter(
     (line) => !verdicts[0]?.problems?.includes(line),
   )
   if (!json) for (const warning of warnings) console.error(`warning: ${warning}`)

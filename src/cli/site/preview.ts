@@ -5,7 +5,7 @@ import { contentPathsIn, withCourse } from "../../tools/site-course.ts"
 import type { SiteFiles } from "../../tools/site-files.ts"
 import { reasonOf } from "../errors.ts"
 import { builtSite } from "./built-site.ts"
-import { courseProblems, readCourse } from "./course.ts"
+import { courseProblems, courseWarnings, readCourse } from "./course.ts"
 import { closeOnSignal, listen, type ListenOptions } from "./listen.ts"
 import { createSiteServer } from "./server.ts"
 
@@ -33,6 +33,7 @@ export function previewSite(base: SiteFiles, directory: string, log: (line: stri
       version = latest
       site = withReload(withCourse(base, library), version)
       log(courseProblems(library, directory).join("\n") || `Loaded ${directory}: no errors`)
+      for (const warning of courseWarnings(library, directory)) log(warning)
     } catch (error) {
       // Some editors remove a file while they save it. The next request tries again.
       if (failure !== reasonOf(error)) log(`Cannot read ${directory}: ${reasonOf(error)}`)

@@ -1,10 +1,11 @@
 // The files that come with a node's operating system.
 import { memoised } from "../../base/memo.ts"
+import { nodeResolver } from "../../net/resolver.ts"
 import type { Context } from "../../sim/types.ts"
 import type { View } from "./filesystem.ts"
 
 /** What the machines themselves ask: a name server of the datacenter, which is not simulated and never answers. */
-export const nodeResolvConf = "nameserver 10.0.0.2\n"
+export const nodeResolvConf = `nameserver ${nodeResolver}\n`
 
 export const systemFiles = memoised((hostName): Readonly<Record<string, string>> => ({
   "/etc/hostname": `${hostName}\n`,

@@ -1,5 +1,4 @@
 import { memoised } from "../../base/memo.ts"
-import type { Switches } from "../../sim/types.ts"
 import { absent, invalidHosts, windows } from "./absent.ts"
 import { images } from "./catalogue.ts"
 import type { DeclaredImage } from "./declared.ts"
@@ -16,8 +15,6 @@ export type Found =
 
 /** There is no such tag or repository; or the image is for another system. */
 export type Missing = "no tag" | "no repository" | "no platform"
-
-const latest: Switches = { imageCatalogue: true }
 
 /** Registries that serve another one's images. */
 const mirrors: readonly (readonly [RegExp, string])[] = [
@@ -38,15 +35,18 @@ const referenceOf = (name: string): Reference | undefined => {
  */
 export function findImage(
   reference: Reference,
-  switches: Switches = latest,
+  firstRelease = false,
   declarations: readonly DeclaredImage[] = [],
 ): Found {
   const siblings = declarations.filter(({ name }) => referenceOf(name)?.repository === reference.repository)
   const declared = siblings.find(({ name }) => referenceOf(name)?.full === reference.full)
   const from = declared && referenceOf(declared.from)
-  const base = from && described(from, switches)
+  const base = from && described(from, firstRelease)
   if (declared && base?.type === "image") return { type: "image", image: build(base.image, declared), declared }
-  return described(reference, switches) ?? (siblings.length > 0 ? { type: "no tag" } : undescribed(reference, switches))
+  return (
+    described(reference, firstRelease) ??
+    (siblings.length > 0 ? { type: "no tag" } : undescribed(reference, firstRelease))
+  )
 }
 
 function build(base: Image, declared: DeclaredImage): Image {
@@ -68,23 +68,23 @@ const entriesFor = memoised((given) => {
   return images.filter((each) => each.repository === repository)
 })
 
-function described({ repository, tag }: Reference, { imageCatalogue }: Switches): Found | undefined {
-  const known = imageCatalogue
-    ? entriesFor(repository)
-    : entriesFor(repository).filter((each) => each.repository === repository && existedInFirstRelease(each))
+function described({ repository, tag }: Reference, firstRelease: boolean): Found | undefined {
+  const known = firstRelease
+    ? entriesFor(repository).filter((each) => each.repository === repository && existedInFirstRelease(each))
+    : entriesFor(repository)
   if (known.length === 0) return undefined
-  const found = known.find((each) => tag === "" || (imageCatalogue ? each.tags.test(tag) : hadTag(each, tag)))
+  const found = known.find((each) => tag === "" || (firstRelease ? hadTag(each, tag) : each.tags.test(tag)))
   if (!found) return { type: "no tag" }
   const image = found.at?.(tag) ?? found
-  return { type: "image", image: imageCatalogue ? image : asInFirstRelease(image) }
+  return { type: "image", image: firstRelease ? asInFirstRelease(image) : image }
 }
 
-function undescribed({ repository }: Reference, { imageCatalogue }: Switches): Found {
+function undescribed({ repository }: Reference, firstRelease: boolean): Found {
   if (windows.test(repository)) return { type: "no platform" }
-  const isUnknownOfficial = repository.startsWith("docker.io/library/") && !(imageCatalogue && repository in usualPorts)
-  if (isUnknownOfficial || absent.test(repository) || (imageCatalogue && invalidHosts.test(repository)))
+  const isUnknownOfficial = repository.startsWith("docker.io/library/") && (firstRelease || !(repository in usualPorts))
+  if (isUnknownOfficial || absent.test(repository) || (!firstRelease && invalidHosts.test(repository)))
     return { type: "no repository" }
-  const rule = imageCatalogue ? "assumed ports" : "declared ports"
+  const rule = firstRelease ? "declared ports" : "assumed ports"
   return { type: "image", image: standInFor(repository, rule), standIn: rule }
 }
 
@@ -96,13 +96,16 @@ export function standIn(image: string): boolean {
 }
 
 /** Why a list of declarations is invalid, starting with the place in the list; undefined if it is valid. */
-export function problemOfDeclarations(declarations: readonly DeclaredImage[], switches: Switches): string | undefined {
+export function problemOfDeclarations(
+  declarations: readonly DeclaredImage[],
+  firstRelease: boolean,
+): string | undefined {
   const names = declarations.map(({ name }) => referenceOf(name)?.full)
   for (const [index, { name, from }] of declarations.entries()) {
     const base = referenceOf(from)
     if (names[index] === undefined) return `[${index}].name: "${name}" is not a valid image name`
     if (names.indexOf(names[index]) < index) return `[${index}].name: "${name}" is declared twice`
-    if (!base || described(base, switches)?.type !== "image")
+    if (!base || described(base, firstRelease)?.type !== "image")
       return `[${index}].from: "${from}" is not a simulated image; use one such as busybox:1.37 or orrery.dev/server:1`
   }
   return undefined

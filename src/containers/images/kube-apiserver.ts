@@ -11,7 +11,5 @@ export const kubeApiServer = component("kube-apiserver", /^v1\.3\d\.\d{1,2}$/, 2
     ...(address === "127.0.0.1" ? {} : { etcd: [address] }),
     metrics: flagOf(process, "runtime-config") === "metrics.k8s.io/v1beta1=true",
     release: { ...(releaseOfImage(process.image) ?? simulatedRelease) },
-    // Only the kubelets of profile 2 and later give their containers a security context.
-    enforcesLimits: process.security !== undefined,
   }
 })

@@ -5,13 +5,13 @@ import { parseReference } from "./reference.ts"
 
 /** The image of that name on this node. A declared one came with its declaration when it was pulled. */
 export function pulledImage(
-  { disk, switches }: Pick<Context, "disk" | "switches">,
+  { disk, firstRelease }: Pick<Context, "disk" | "firstRelease">,
   name: string,
   runtime = kubeletRuntime(disk),
 ): Extract<Found, { type: "image" }> | undefined {
   const reference = parseReference(name)
   if ("error" in reference) return undefined
   const declared = imageIn(disk, reference.full, runtime)?.declared
-  const found = findImage(reference, switches, declared ? [declared] : [])
+  const found = findImage(reference, firstRelease, declared ? [declared] : [])
   return found.type === "image" ? found : undefined
 }

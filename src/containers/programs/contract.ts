@@ -184,7 +184,7 @@ const viewOf = (context: Context, { container, mounts, files, security }: Holder
 export function filesOf(context: Context, process: Holder): FileSystem {
   const view = viewOf(context, process)
   const files = process.security ? guarded(fileSystem(view), view, process.security) : fileSystem(view)
-  return context.switches.resourceLimits ? metered(files, context, process) : files
+  return context.firstRelease ? files : metered(files, context, process)
 }
 
 /** The text of one of them; undefined where there is none, or the process may not read it. */

@@ -216,7 +216,7 @@ function echo(
 ): Request | Ended {
   if (!before) return ended(context, config, request, { type: "echoed" })
   // Stored recordings expect a ping to leave from the node's address. Only policies and faults between Pods need the Pod's own.
-  const source = context.switches.networkPolicy || hasPodRules(context) ? config.address : undefined
+  const source = !context.firstRelease || hasPodRules(context) ? config.address : undefined
   sendEcho(context, request.address, Object.freeze({ id: request.question }), source)
   late(context, run, request.question, before.sent + 1 < count ? Math.min(patienceMicros, seconds(1)) : patienceMicros)
   return deepFreeze(request)

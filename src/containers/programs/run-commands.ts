@@ -9,7 +9,6 @@ import {
   begun,
   compile,
   detached,
-  initialOptions,
   newShell,
   subshellOf,
   withDescriptors,
@@ -114,7 +113,7 @@ function begin(
     runs.becomes = { run: number, argv, env: wants.variables }
     return undefined
   }
-  if (isSession(argv) && isAtTerminal(runs, context, config, number, wants)) {
+  if (isSession(argv) && isAtTerminal(runs, config, number, wants)) {
     // The shell starts with an empty script, and reads its commands line by line.
     const started = runCommand(argv, surroundingsOf(runs, context, config, number, { ...wants, input: "" }))
     if (started.type !== "script") return started
@@ -131,11 +130,8 @@ function begin(
 }
 
 /** Whether a command's input and output are both a terminal, which makes a shell interactive. */
-const isAtTerminal = (runs: Runs, context: Context, config: ProcessConfig, number: number, wants: Wanted): boolean =>
-  context.switches.nestedShells === true &&
-  wants.input === undefined &&
-  readsStandardInput(runs, number) &&
-  isTerminal({ runs, config, number })
+const isAtTerminal = (runs: Runs, config: ProcessConfig, number: number, wants: Wanted): boolean =>
+  wants.input === undefined && readsStandardInput(runs, number) && isTerminal({ runs, config, number })
 
 /** A command that reads line by line, and goes on before it has all; `copies`: files that get what it reads. */
 type Reader = Reading & { readonly copies?: Tee }
@@ -278,7 +274,7 @@ function nested(
   const fields = {
     input: input ?? "",
     open: input === undefined,
-    options: [...initialOptions(context.switches), ...options],
+    options,
   }
   const run = add(runs, {
     script,

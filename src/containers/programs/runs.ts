@@ -1,5 +1,5 @@
 import type { Micros } from "../../base/time.ts"
-import { initialOptions, newShell, signalNumber, type Script } from "../../shell/index.ts"
+import { newShell, signalNumber, type Script } from "../../shell/index.ts"
 import type { Body, Context } from "../../sim/types.ts"
 import { hearClients } from "./clients.ts"
 import { canRun, shellOptions } from "./commands/index.ts"
@@ -72,7 +72,7 @@ export function begin(
     script: session ? [] : commandScript(argv),
     shell: newShell(config.env, ["sh"], config.directory, {
       open,
-      options: [...initialOptions(context.switches), ...(session ? shellOptions(argv[0] ?? "", config) : [])],
+      options: session ? shellOptions(argv[0] ?? "", config) : [],
     }),
     asker,
     session,

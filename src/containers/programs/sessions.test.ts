@@ -4,7 +4,7 @@ import { Laptop } from "../../testing/laptop.ts"
 let laptop: Laptop
 
 beforeAll(() => {
-  laptop = new Laptop({ profile: 2, nodes: 1 })
+  laptop = new Laptop({ nodes: 1 })
   laptop.ask("kubectl run web --image=nginx:1.27; kubectl run box --image=busybox:1.37 -- sleep 3600")
   laptop.run(20)
 })

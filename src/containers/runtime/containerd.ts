@@ -20,8 +20,8 @@ export const containerd: Program<RuntimeState> = {
 }
 
 /** `disabled_plugins` is the only setting that is read. */
-function isCriDisabled({ disk, switches }: Context): boolean {
-  const text = switches.configFiles ? disk.read(containerdConfigPath) : undefined
+function isCriDisabled({ disk, firstRelease }: Context): boolean {
+  const text = firstRelease ? undefined : disk.read(containerdConfigPath)
   const plugins = typeof text === "string" ? /^\s*disabled_plugins\s*=\s*\[([^\]]*)\]/m.exec(text)?.[1] : undefined
   return /["'](io\.containerd\.grpc\.v1\.)?cri["']/.test(plugins ?? "")
 }

@@ -44,7 +44,7 @@ const withoutReviews = (key: string): Readonly<Record<string, null>> => ({
 export const certificateApproving: Controller = {
   name: "certificatesigningrequest-approving",
   account: "certificate-controller",
-  needs: "nodeBootstrap",
+  notInFirstRelease: true,
   qps: 20,
   burst: 30,
   workers: 5,

@@ -7,7 +7,7 @@ import { readOf, settled, sources, type Controller } from "../runtime/contract.t
 export const tokenCleaner: Controller = {
   name: "token-cleaner",
   account: "token-cleaner",
-  needs: "nodeBootstrap",
+  notInFirstRelease: true,
   qps: 20,
   burst: 30,
   workers: 1,

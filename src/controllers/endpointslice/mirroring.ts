@@ -23,7 +23,6 @@ const unmirroredAnnotations: readonly string[] = [
 export const endpointSliceMirroring: Controller = {
   name: "endpointslice-mirroring",
   account: "endpointslicemirroring-controller",
-  needs: "endpointsMirroring",
   qps: 20,
   burst: 30,
   workers: 5,

@@ -7,7 +7,7 @@ import type { IndexName } from "../../client/indexes.ts"
 import type { EventDraft } from "../../client/event-correlation.ts"
 import type { Watched } from "../../client/informer.ts"
 import type { User } from "../../net/http.ts"
-import type { EventId, Evidence, Read, Switches } from "../../sim/types.ts"
+import type { EventId, Evidence, Read } from "../../sim/types.ts"
 
 /** What controllers may watch; informers are shared within the process. */
 export type Source =
@@ -126,7 +126,8 @@ export interface View {
   /** When this controller began: the origin of the grids of loops that only look. */
   readonly beganAt: Micros
   readonly config: ManagerConfig
-  readonly switches?: Switches
+  /** See `Setup.firstRelease`. */
+  readonly firstRelease?: boolean
   get<T extends ApiObject>(source: AnySource, key: string): T | undefined
   list<T extends ApiObject>(source: Source): readonly T[]
   /** Those with that value in an index of the source, in the order of their keys. */
@@ -242,8 +243,8 @@ export interface Controller {
   readonly account: string
   /** Set if its requests come from another user than that service account. */
   readonly user?: User
-  /** It runs only in clusters that have this switch. */
-  readonly needs?: keyof Switches
+  /** Set if it does not run under `Setup.firstRelease`. */
+  readonly notInFirstRelease?: true
   readonly qps: number
   readonly burst: number
   readonly workers: number

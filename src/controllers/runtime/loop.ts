@@ -516,7 +516,7 @@ function viewOf(shop: Workshop, context: Context, working: Working): View {
     instant: instantAt(context.epochMicros as Instant, context.now),
     beganAt: working.beganAt,
     config: shop.config,
-    switches: context.switches,
+    firstRelease: context.firstRelease,
     get: <T extends ApiObject>(source: AnySource, key: string) =>
       shop.informers[source]?.cache.get(key) as T | undefined,
     list: <T extends ApiObject>(source: Source) => objectsOf<T>(informerOf(source)),

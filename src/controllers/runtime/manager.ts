@@ -75,10 +75,10 @@ const managerDuties = (controllers: readonly Controller[]): Duties<ManagerState>
 
 const enabled = (
   controllers: readonly Controller[],
-  { switches }: Context,
+  { firstRelease }: Context,
   { disabled }: ManagerConfig,
 ): readonly Controller[] =>
-  controllers.filter(({ name, needs }) => (needs === undefined || switches[needs]) && !disabled?.includes(name))
+  controllers.filter(({ name, notInFirstRelease }) => !(firstRelease && notInFirstRelease) && !disabled?.includes(name))
 
 function onNews(
   state: ManagerState,

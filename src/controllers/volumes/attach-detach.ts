@@ -45,7 +45,7 @@ const event = eventsOf("attachdetach-controller")
 export const attachDetach: Controller = {
   name: "attachdetach",
   account: "attachdetach-controller",
-  needs: "csiStorage",
+  notInFirstRelease: true,
   qps: 20,
   burst: 30,
   workers: 10,

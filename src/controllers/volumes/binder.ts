@@ -52,7 +52,7 @@ export const volumeBinder: Controller = {
   wakes({ source, key, object, before }, view) {
     if (source === "storageClasses" || source === "pods") return []
     // A volume may have been provisioned for a claim that is deleted before it is bound.
-    if (source === "persistentVolumeClaims" && !object && view.switches?.csiStorage)
+    if (source === "persistentVolumeClaims" && !object && !view.firstRelease)
       return [claimPrefix + key, ...reservedFor(before as Claim, view)]
     if (source === "persistentVolumeClaims")
       return [claimPrefix + key, ...volumeKeys((object ?? before) as Claim | undefined)]
@@ -75,8 +75,7 @@ const reservedFor = ({ metadata }: Claim, view: View): readonly string[] =>
 
 /** The provisioner that has to create a volume for the claim now, if any. */
 function provisionerOf(claim: Claim, own: StorageClass | undefined, view: View): string | undefined {
-  const isDue =
-    view.switches?.csiStorage && !claim.spec?.volumeName && (!waitsForConsumer(own) || selectedNodeOf(claim))
+  const isDue = !view.firstRelease && !claim.spec?.volumeName && (!waitsForConsumer(own) || selectedNodeOf(claim))
   return isDue && own?.provisioner !== noProvisioner ? own?.provisioner : undefined
 }
 
@@ -103,7 +102,7 @@ function judgeClaim(key: string, view: View): Plan {
   const own = view.get<StorageClass>("storageClasses", claim.spec?.storageClassName ?? "")
   const volume = volumeFor(claim, view.list<Volume>("persistentVolumes"))
   // Who waits for a Pod is given the volume that the scheduler has promised it, and no other.
-  const isNamed = view.switches?.csiStorage && claim.spec?.volumeName
+  const isNamed = !view.firstRelease && claim.spec?.volumeName
   if (volume && (!waitsForConsumer(own) || volume.spec?.claimRef || isNamed)) return bind(claim, volume)
   const usual = namesStorageClass(claim) ? undefined : defaultClass(view.list("storageClasses"))
   if (usual) return giveClass(claim, usual)
@@ -219,7 +218,7 @@ function whyNone(claim: Claim, own: StorageClass | undefined, view: View): reado
 
 function whyDelayed(claim: Claim, view: View): Told {
   const { namespace = "", name } = claim.metadata
-  const pods = (view.switches?.csiStorage ? view.inNamespace<Pod>("pods", namespace) : [])
+  const pods = (view.firstRelease ? [] : view.inNamespace<Pod>("pods", namespace))
     .filter((pod) => !pod.spec.nodeName && pod.status.phase === "Pending" && allClaimsOf(pod).includes(name))
     .map(({ metadata }) => metadata.name)
   if (pods.length === 0)
@@ -280,7 +279,7 @@ function judgeVolume(name: string, view: View): Plan {
   if (!volume) return settled
   const { claimRef } = volume.spec ?? {}
   const claim = claimRef && view.get<Claim>("persistentVolumeClaims", `${claimRef.namespace}/${claimRef.name}`)
-  const reclaims = view.switches?.csiStorage === true
+  const reclaims = !view.firstRelease
   // Its claim was bound to another volume while this one was being provisioned.
   const isSurplus =
     reclaims && volume.metadata.annotations?.[provisionedByAnnotation] && (claim?.spec?.volumeName || name) !== name

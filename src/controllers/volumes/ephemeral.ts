@@ -13,7 +13,7 @@ const hasEphemeral = (pod: Pod | undefined): boolean => pod?.spec.volumes?.some(
 export const ephemeralVolume: Controller = {
   name: "ephemeral-volume",
   account: "ephemeral-volume-controller",
-  needs: "csiStorage",
+  notInFirstRelease: true,
   qps: 20,
   burst: 30,
   workers: 5,

@@ -9,7 +9,7 @@ const event = eventsOf("volume_expand")
 export const volumeExpander: Controller = {
   name: "persistentvolume-expander",
   account: "expand-controller",
-  needs: "csiStorage",
+  notInFirstRelease: true,
   qps: 20,
   burst: 30,
   workers: 1,

@@ -1,5 +1,5 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { clusterDns } from "../../net/resolver.ts"
+import { clusterDns, nodeResolver } from "../../net/resolver.ts"
 import { nodeResolvConf } from "../../containers/files/host-files.ts"
 
 const serversMax = 3
@@ -40,7 +40,7 @@ function resolvConf({ spec, metadata }: Pod, { servers: clusterServers, domain }
   // Without clusterDNS the kubelet falls back on the policy Default.
   const isCluster = wantsCluster && clusterServers.length > 0
   if (!isCluster && dnsPolicy !== "None" && !config) return nodeResolvConf
-  const servers = isCluster ? clusterServers : dnsPolicy === "None" ? [] : ["10.0.0.2"]
+  const servers = isCluster ? clusterServers : dnsPolicy === "None" ? [] : [nodeResolver]
   const searches =
     isCluster && domain !== "" ? [`${metadata.namespace ?? "default"}.svc.${domain}`, `svc.${domain}`, domain] : []
   const options = new Map([

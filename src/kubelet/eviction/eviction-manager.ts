@@ -52,7 +52,7 @@ interface Finding extends Shortage {
 
 /** Sets up the node's control groups. A kubelet that has been away looks at what happened meanwhile. */
 export function startEvictionManager(state: KubeletState, context: Context): void {
-  if (!context.switches.resourceLimits) return
+  if (context.firstRelease) return
   const { disk, boots } = context
   const { cpu, memory, ephemeralStorage } = state.config.size
   const before = nodeResourcesOf(disk)

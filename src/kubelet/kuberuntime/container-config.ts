@@ -46,10 +46,10 @@ export function configure(state: KubeletState, context: Context, { pod }: Worker
   const nodeMemory = wholeValue(state.config.size.memory)
   const mounts = containerMounts(pod, container, env.value, context)
   if (!mounts.ok) return mounts
-  const resources = context.switches.resourceLimits ? { resources: appliedResources(pod, container, nodeMemory) } : {}
+  const resources = context.firstRelease ? {} : { resources: appliedResources(pod, container, nodeMemory) }
   const { dns } = state.config
   const setting = { env: env.value, mounts: mounts.value, ...resources, ...(dns ? { dns } : {}) }
-  if (!context.switches.securityContexts) return success(setting)
+  if (context.firstRelease) return success(setting)
   const refused = whyNotNonRoot(pod, container, imageUserOf(context, container))
   return refused === undefined ? success({ ...setting, security: securityRequestOf(pod, container) }) : refusal(refused)
 }

@@ -62,7 +62,7 @@ function onTurned(state: KubeletState, context: Context, { type, name, actor }: 
   const isBack = type === "process/continued" || type === "unit/began"
   if (!runtimes[kubeletRuntime(context.disk)].units.includes(name)) return wakeProbes(state, context, actor, isBack)
   if (isBack) return runtimeError(context) === undefined ? runtimeReturns(state, context) : undefined
-  const err = context.switches.configFiles ? runtimeError(context) : undefined
+  const err = context.firstRelease ? undefined : runtimeError(context)
   if (err) log(context, "E", structured("kubelet.go:3247", "Container runtime sanity check failed", { err }))
   goOnWith(state, context, loseRuntime(state, context, type === "unit/ended" ? "ended" : "hung"))
   lookSoon(state, context)

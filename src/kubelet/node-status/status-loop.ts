@@ -186,7 +186,7 @@ function patchOf(next: JsonObject, node: JsonObject | undefined): JsonObject {
 export function lookSoon({ status }: KubeletState, context: Context): void {
   if (status.reportedAt === undefined) return
   if (!status.busy) armEarlier(context, nextOnGrid(status.origin, lookPeriod, context.now))
-  else if (context.switches.resourceLimits) status.again = true
+  else if (!context.firstRelease) status.again = true
 }
 
 function armReport(state: KubeletState, context: Context): void {

@@ -232,8 +232,9 @@ function refusalOf(state: KubeletState, context: Context, uid: string, pod: Pod)
   const others = admittedPods(state)
   return (
     whyRefusedUnderPressure(pod, Object.keys(state.pressures)) ??
-    (context.switches.securityContexts &&
-      (whySysctlForbidden(pod) ?? whyWrongSystem(pod) ?? whyPortTaken(pod, others))) ??
+    (context.firstRelease
+      ? undefined
+      : (whySysctlForbidden(pod) ?? whyWrongSystem(pod) ?? whyPortTaken(pod, others))) ??
     whyRefused(pod, others, node)
   )
 }

@@ -58,7 +58,7 @@ function readManifests(state: KubeletState, context: Context): void {
   const folder = folderOf(state)
   for (const [file, text] of context.disk.entries(`${folder}/`, `${folder}0`)) {
     // The kubelet skips subdirectories, and names that begin with a dot.
-    const isSkipped = context.switches.configFiles && /^\.|\//.test(file.slice(folder.length + 1))
+    const isSkipped = !context.firstRelease && /^\.|\//.test(file.slice(folder.length + 1))
     // A shell empties a file before it writes it.
     if (typeof text !== "string" || text === "" || isSkipped) continue
     const pod = staticPod(text, file, context)
@@ -89,7 +89,7 @@ function staticPod(text: string, file: string, context: Context): Result<Pod> {
   const manifest = read.value
   const [kind, version] = [textAt(manifest, "kind"), textAt(manifest, "apiVersion")]
   if (kind === "") return unreadable(`Object 'Kind' is missing in '${text}'`)
-  if (kind !== podKind.kind || (context.switches.configFiles && version !== "v1"))
+  if (kind !== podKind.kind || (!context.firstRelease && version !== "v1"))
     return unreadable(
       `no kind ${goQuote(kind)} is registered for version ${goQuote(version)} in scheme "pkg/api/legacyscheme/scheme.go:30"`,
     )

@@ -4,8 +4,8 @@ import type { Files } from "../../containers/files/tree.ts"
 import { pulledImage } from "../../containers/images/pulled.ts"
 import type { Context } from "../../sim/types.ts"
 
-export const imageVolumesOf = ({ switches }: Context, { spec }: Pod): readonly Volume[] =>
-  switches.imageCatalogue ? (spec.volumes ?? []).filter(({ image }) => image !== undefined) : []
+export const imageVolumesOf = ({ firstRelease }: Context, { spec }: Pod): readonly Volume[] =>
+  firstRelease ? [] : (spec.volumes ?? []).filter(({ image }) => image !== undefined)
 
 /** The files of a volume's image, which the kubelet has pulled before. */
 export function imageVolumeFiles(context: Context, { image }: Volume): Files {

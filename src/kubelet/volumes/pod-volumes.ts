@@ -64,14 +64,14 @@ const setUpFailed = (volume: string, error: string): MountFailure => ({
 })
 
 function mount(
-  { disk, switches }: Context,
+  { disk, firstRelease }: Context,
   { metadata, spec }: Pod,
   volume: Volume,
   sources: Sources,
 ): string | undefined {
   const { uid = "" } = metadata
   if (volume.hostPath) return checkHostPath(disk, volume.hostPath)
-  if (volume.nfs && switches.csiStorage) return nfsError(uid, volume.name, volume.nfs)
+  if (volume.nfs && !firstRelease) return nfsError(uid, volume.name, volume.nfs)
   const contents = contentsOf(volume, sources)
   if (contents?.ok === false) return contents.error
   if (contents) writeTree(disk, treeOf(uid, volume), contents.value)
@@ -182,7 +182,7 @@ const plugins: Readonly<Record<string, string>> = {
 
 /** The Pod's volumes of types that the kubelet does not mount. Containers see an empty directory instead. */
 export function unsimulatedVolumes(context: Context, pod: Pod): readonly Volume[] {
-  const types = ["hostPath", ...Object.keys(plugins), ...(context.switches.csiStorage ? ["ephemeral", "nfs"] : [])]
+  const types = ["hostPath", ...Object.keys(plugins), ...(context.firstRelease ? [] : ["ephemeral", "nfs"])]
   const images = imageVolumesOf(context, pod)
   return (pod.spec.volumes ?? []).filter((volume) => !types.includes(typeOfVolume(volume)) && !images.includes(volume))
 }

@@ -37,7 +37,7 @@ export interface CsiUse {
 }
 
 export interface VolumeManager {
-  /** The switch `csiStorage`. */
+  /** False under `Setup.firstRelease`, which has no CSI storage. */
   readonly isEnabled: boolean
   /** By "POD UID/VOLUME". */
   readonly uses: Table<string, CsiUse>

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import type { JsonObject } from "../../base/json.ts"
 import { faultLab, outcomeOf } from "../../testing/fault-lab.ts"
 
-const lab = faultLab({ profile: 2 })
+const lab = faultLab()
 const tainted = "'node.kubernetes.io/disk-pressure' in node('node-2').taints"
 const cpuStat = "file('app=web', '/sys/fs/cgroup/cpu.stat').text"
 

@@ -10,7 +10,7 @@ export const claimNamed = (snapshot: Snapshot, { metadata }: Pod, name: string):
 
 /** Those of a Pod's claims that exist. Empty in cluster profile 1, which has only the VolumeBinding plugin. */
 export const existingClaims = (snapshot: Snapshot, pod: Pod): readonly Claim[] =>
-  snapshot.csiStorage ? allClaimsOf(pod).flatMap((name) => claimNamed(snapshot, pod, name) ?? []) : []
+  snapshot.firstRelease ? [] : allClaimsOf(pod).flatMap((name) => claimNamed(snapshot, pod, name) ?? [])
 
 export const volumeOf = (snapshot: Snapshot, { spec }: Claim): Volume | undefined =>
   snapshot.list("persistentvolumes").find(({ metadata }) => metadata.name === spec?.volumeName)

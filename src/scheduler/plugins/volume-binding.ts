@@ -69,7 +69,7 @@ export const volumeBinding = plugin<Wanted & { readonly snapshot: Snapshot }>({
   isPrepared(pod, snapshot) {
     const { waiting, why } = wantedBy(pod, snapshot)
     // A claim has its volume's name for a moment before it is Bound.
-    return waiting.length === 0 && !(snapshot.csiStorage && why === unbound)
+    return waiting.length === 0 && (snapshot.firstRelease || why !== unbound)
   },
   preBindError,
   wokenBy: [
@@ -82,14 +82,14 @@ function wantedBy(pod: Pod, snapshot: Snapshot): Wanted {
   const bound: (Volume | undefined)[] = []
   const waiting: Claim[] = []
   for (const source of pod.spec.volumes ?? []) {
-    const each = snapshot.csiStorage ? claimNameOf(pod, source) : source.persistentVolumeClaim?.claimName
+    const each = snapshot.firstRelease ? source.persistentVolumeClaim?.claimName : claimNameOf(pod, source)
     if (each === undefined) continue
     const claim = claimNamed(snapshot, pod, each)
     const problem = whyUnusable(pod, each, claim, source.ephemeral !== undefined, snapshot)
     if (!claim || problem) return { bound, waiting, why: reject(name, "UnschedulableAndUnresolvable", problem ?? "") }
     const volume = volumeOf(snapshot, claim)
-    const isNamed = snapshot.csiStorage && claim.spec?.volumeName
-    if (claim.status?.phase === "Bound") bound.push(...(volume || snapshot.csiStorage ? [volume] : []))
+    const isNamed = !snapshot.firstRelease && claim.spec?.volumeName
+    if (claim.status?.phase === "Bound") bound.push(...(volume || !snapshot.firstRelease ? [volume] : []))
     else if (waitsForConsumer(classOf(snapshot, claim)) && !isNamed) waiting.push(claim)
     else return { bound, waiting, why: unbound }
   }
@@ -101,12 +101,12 @@ function whyUnusable(
   claimName: string,
   claim: Claim | undefined,
   isEphemeral: boolean,
-  { csiStorage }: Snapshot,
+  { firstRelease }: Snapshot,
 ): string | undefined {
   const subject = `persistentvolumeclaim "${claimName}"`
   if (!claim)
     return isEphemeral ? `waiting for ephemeral volume controller to create the ${subject}` : `${subject} not found`
-  if (csiStorage && claim.status?.phase === "Lost")
+  if (!firstRelease && claim.status?.phase === "Lost")
     return `${subject} bound to non-existent persistentvolume "${claim.spec?.volumeName}"`
   if (claim.metadata.deletionTimestamp) return `${subject} is being deleted`
   return isEphemeral ? whyNotOwned(pod, claim) : undefined
@@ -117,12 +117,12 @@ function canProvision(claim: Claim, node: Node, snapshot: Snapshot): boolean {
   const own = classOf(snapshot, claim)
   if (!own?.provisioner || own.provisioner === noProvisioner) return false
   const selected = selectedNodeOf(claim) ?? node.metadata.name
-  return !snapshot.csiStorage || (selected === node.metadata.name && allowsTopology(own, node))
+  return snapshot.firstRelease || (selected === node.metadata.name && allowsTopology(own, node))
 }
 
 /** A provisioner gives up on a node by removing the annotation, and another Pod may have had the claim bound elsewhere. */
 function preBindError(pod: Pod, nodeName: string, snapshot: Snapshot): string | undefined {
-  if (!snapshot.csiStorage) return undefined
+  if (snapshot.firstRelease) return undefined
   const node = snapshot.node(nodeName)?.node
   if (!node) return `failed to get node "${nodeName}": node "${nodeName}" not found`
   const { bound, waiting } = wantedBy(pod, snapshot)

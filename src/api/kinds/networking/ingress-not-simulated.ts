@@ -9,20 +9,13 @@ const isSetting = (name: string): boolean =>
     name,
   )
 
-/** The annotations of an Ingress that the simulated ingress-nginx ignores, and `spec.tls` in cluster profile 1. */
-export function ingressNotSimulated(
-  ingress: ApiObject & { readonly spec?: { readonly tls?: readonly unknown[] } },
-  servesTls: boolean,
-): readonly { readonly path: string; readonly why: string }[] {
+/** The annotations of an Ingress that the simulated ingress-nginx ignores. */
+export function ingressNotSimulated(ingress: ApiObject): readonly { readonly path: string; readonly why: string }[] {
   const { annotations = {} } = ingress.metadata
   // A rewrite already makes the paths regular expressions.
   const rewriting = annotations[`${prefix}rewrite-target`] ? ["rewrite-target", "use-regex"] : []
   const obeyed = [...rewriting, ...tlsAnnotations].map((name) => prefix + name)
-  const ignored = Object.keys(annotations)
+  return Object.keys(annotations)
     .filter((name) => isSetting(name) && !obeyed.includes(name))
     .map((name) => ({ path: `metadata.annotations[${name}]`, why: "the ingress controller ignores this annotation" }))
-  if (servesTls) return ignored
-  return ingress.spec?.tls?.length
-    ? [{ path: "spec.tls", why: "the ingress controller serves HTTP only and does not terminate TLS" }]
-    : []
 }

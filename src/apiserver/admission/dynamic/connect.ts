@@ -9,7 +9,7 @@ import { dynamicPlugins } from "./index.ts"
 const connections = ["exec", "attach", "portforward", "proxy"]
 
 export const isConnect = ({ config, info }: Exchange): boolean =>
-  config.accessControl && connections.includes(info.subresource)
+  !config.firstRelease && connections.includes(info.subresource)
 
 /** Shows a CONNECT request, such as `kubectl exec`, to validating policies and webhooks. Its object is its options. */
 export function* admitConnect(exchange: Exchange): Asking<Status | undefined> {

@@ -44,7 +44,6 @@ const olderProfile = "this cluster has profile 1, which does not enforce it"
 export const podNotEnforced: Readonly<Record<string, string>> = {
   securityContext: olderProfile,
   ...ofContainers({ securityContext: olderProfile, "resources.limits": olderProfile, resizePolicy: olderProfile }),
-  ...ofContainers({ "ports.hostPort": "the scheduler reserves the port, but the node does not forward it to the Pod" }),
   "securityContext.sysctls": olderProfile,
   "os.name=windows": olderProfile,
   "volumes.emptyDir.sizeLimit": olderProfile,
