@@ -56,6 +56,29 @@ describe("an Always goal", () => {
   })
 })
 
+describe("an Always goal on traffic", () => {
+  const run = (expected: string, more: JsonObject = {}): PlayView =>
+    theatre.play(
+      {
+        manifests: [{ name: "shop.yaml", text: shop }],
+        traffic: [{ name: "users", to: "svc/web", rps: 5 }],
+        goals: [{ name: "served", mode: "Always", within: "5s", expect: expected }],
+        ...more,
+      },
+      1,
+    ).play
+
+  test("is not decided by the first few requests", () => {
+    expect(run("traffic('users').succeeded >= 5").status).toBe("passed")
+  })
+
+  test("fails once the warm-up is over, or the run is", () => {
+    expect(run("traffic('users').succeeded >= 50").status).toBe("failed")
+    const stopWhen = [{ when: "elapsed > duration('500ms')", verdict: "Passed" }]
+    expect(run("traffic('users').succeeded >= 50", { stopWhen }).goals).toMatchObject([{ state: "failed" }])
+  })
+})
+
 describe("a scenario run", () => {
   const after = (time: string): JsonObject => ({ expect: `elapsed > duration('${time}')` })
 

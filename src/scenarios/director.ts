@@ -43,6 +43,8 @@ const workloadsMax = seconds(60)
 const trafficMax = seconds(15)
 /** From the last ready Pod to its rules on every node. kube-proxy writes them at most once a second. */
 const rulesDelay = millis(1_500)
+/** How long a run collects requests before an `Always` or `Never` goal judges them. */
+const trafficWarmUp = seconds(2)
 const openingMax = seconds(120)
 /** So long it watches what comes of a cue: a cluster needs most of that to notice a silent node. The end of a short fault is watched, too. */
 const aftermath = seconds(60)
@@ -293,6 +295,12 @@ function turnWithTasks(at: Hand, list: TaskList, hasFaults: boolean): void {
   else context.round("turn", gradedAt, { type: "play/turn" })
 }
 
+/** The success rate of the first one or two requests is 0 or 1, and must not decide a goal for good. */
+const isWarmingUp = ({ performance, context }: Hand, { mode, expect }: Goal): boolean =>
+  (mode === "Always" || mode === "Never") &&
+  expect.uses.has("traffic") &&
+  context.now < plus(performance.startedAt ?? context.now, trafficWarmUp)
+
 function judge(at: Hand): void {
   const { performance, play, context } = at
   for (const goal of play.goals) {
@@ -300,7 +308,7 @@ function judge(at: Hand): void {
     const isOpen = goal.since === undefined ? true : momentOf(performance)(goal.since) !== undefined
     if (!isOpen || isDecided(before)) continue
     const answer = evaluate(at, goal.expect)
-    if (isPending(answer)) {
+    if (isPending(answer) || isWarmingUp(at, goal)) {
       performance.goals.set(goal.name, Object.freeze(opened(before, context.now)))
       continue
     }
@@ -345,14 +353,12 @@ function finish(at: Hand, verdict: "Passed" | "Failed"): void {
   const { performance, play, context } = at
   for (const goal of play.goals) {
     const before = performance.goals.get(goal.name) ?? untouched
-    if (!isDecided(before))
-      performance.goals.set(
-        goal.name,
-        Object.freeze({
-          ...last(goal, before, holds(at, goal.expect), context.now),
-          evidence: evidenceOf(at, goal.expect),
-        }),
-      )
+    if (isDecided(before)) continue
+    const result = holds(at, goal.expect)
+    // A run that ends during the warm-up is judged on the requests that it has.
+    const judged = before.state === "open" && isWarmingUp(at, goal) ? look(goal, before, result, context.now) : before
+    const final = isDecided(judged) ? judged : last(goal, judged, result, context.now)
+    performance.goals.set(goal.name, Object.freeze({ ...final, evidence: evidenceOf(at, goal.expect) }))
   }
   const failed = play.goals.find(({ name }) => performance.goals.get(name)?.state === "failed")
   close(at, verdict === "Passed" && !failed ? "passed" : "failed", failed?.name ?? "")
