@@ -7,11 +7,11 @@ import { site } from "./src/tools/site.ts"
 
 generate()
 
-// Relative addresses, so that a build works from any folder of any host, and from a disk.
+// Relative URLs, so that a build works from any folder of any host, and from a disk.
 export default defineConfig({
   base: "./",
   plugins: [react(), tailwindcss(), looserPolicyWhileDeveloping(), site()],
-  // How large the parts may be is measured packed, by `npm run bench`; Vite's own limit is for unpacked ones.
+  // `npm run bench` checks the compressed sizes. Vite's own limit applies to uncompressed chunks.
   build: {
     outDir: "dist",
     target: "es2023",
@@ -25,8 +25,9 @@ export default defineConfig({
   },
   // One file: WebKit evaluates a worker's entry module a second time when a lazy chunk imports from it.
   worker: { format: "es", rolldownOptions: { checks: { pluginTimings: false }, output: { codeSplitting: false } } },
-  // monaco-yaml's worker names a path that monaco-editor gave up with 0.55.
-  // Lessons are read in a worker, where there is no document to ask what &amp; means: Node's file has a table.
+  // monaco-yaml's worker imports a path that monaco-editor removed in 0.55.
+  // Lessons are parsed in a worker, which has no document to decode entities such as &amp;, so use the package's Node
+  // build with its lookup table.
   resolve: {
     alias: {
       "monaco-editor/esm/vs/editor/editor.worker.js": fileURLToPath(
@@ -35,7 +36,7 @@ export default defineConfig({
       "decode-named-character-reference": fileURLToPath(import.meta.resolve("decode-named-character-reference")),
     },
   },
-  // Named here because a cold development server that finds them late reloads the page under the reader.
+  // Listed here because a cold development server that discovers them late reloads the page while it is in use.
   optimizeDeps: {
     include: [
       "react",
@@ -49,7 +50,10 @@ export default defineConfig({
   },
 })
 
-/** React's fast refresh is an inline script, which the page's content security policy rightly refuses: dev server only. */
+/**
+ * React's fast refresh is an inline script, which the page's content security policy blocks. This allows it on the dev
+ * server only.
+ */
 function looserPolicyWhileDeveloping(): Plugin {
   return {
     name: "looser-policy-while-developing",

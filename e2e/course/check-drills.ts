@@ -20,7 +20,7 @@ function load(file: string): Scenario {
   return result.scenario
 }
 
-/** The drill at the moment when its clock starts. */
+/** The drill at the time when its clock starts. */
 function setUp({ topology, script }: Scenario, seed: number): Stage {
   const stage = boot(topology)
   stage.tell({ type: "play/start", script, seed })

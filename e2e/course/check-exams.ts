@@ -28,7 +28,7 @@ const weights = {
   },
 }
 
-/** A variation of a task's model solution, and what it earns if that is less than full points. */
+/** A variation of a task's model solution, and its score if that is less than full points. */
 interface Answer {
   readonly edit?: Readonly<Record<string, string>>
   readonly run?: readonly string[]
@@ -63,7 +63,7 @@ function answer(stage: Stage, tasks: readonly Task[], answers: Answers = {}): St
   return stage
 }
 
-/** Submits the exam, and gives the points of each task. */
+/** Submits the exam and returns the points of each task. */
 function submit(stage: Stage): Readonly<Record<string, number | undefined>> {
   stage.tell({ type: "play/submit" })
   stage.runUntil(() => stage.isOver, minutes(1), seconds(2))

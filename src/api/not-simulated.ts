@@ -5,11 +5,11 @@ import { controllerOf, type ApiObject } from "./meta.ts"
 import { ingressNotSimulated } from "./kinds/networking/ingress-not-simulated.ts"
 import { podNotEnforced, podNotSimulated, volumeSources, volumesOf } from "./kinds/core/pod/not-simulated.ts"
 
-/** Something of an object that is kept and shown but that nothing acts on. */
+/** A field that is stored and served but has no effect. */
 export interface NotSimulated {
-  /** As field errors write it: `spec.template.spec.volumes[0].nfs`; "" for the whole object. */
+  /** In the format of field errors: `spec.template.spec.volumes[0].nfs`, or "" for the whole object. */
   readonly path: string
-  /** What happens instead, to follow "not simulated:". */
+  /** What happens instead. It follows "not simulated:" in the warning. */
   readonly why: string
 }
 
@@ -55,8 +55,8 @@ export function notSimulatedWarnings(
 }
 
 /**
- * What of an object is not simulated: all of it, where nothing acts on its kind; else the fields that its kind, or the Pod that it describes,
- * lists as such and that say something. Empty where all is. The object may be any value that its kind's schema reads.
+ * The parts of an object that are not simulated: the whole object if its kind is not, and otherwise the non-empty
+ * fields that are listed for its kind or its Pod spec. The object may be any value that decodes with its kind's schema.
  */
 export function notSimulatedIn(kind: Kind, object: ApiObject, firstRelease = false): readonly NotSimulated[] {
   if (!isSimulated(kind, firstRelease)) return wholeKind
@@ -95,10 +95,10 @@ function volumesNotSimulated(spec: Json): NotSimulated[] {
 const at = (fields: Json, path: string): Json | undefined =>
   path.split(".").reduce<Json | undefined>((value, name) => (isObject(value) ? value[name] : undefined), fields)
 
-/** `a.b=value` and `a.b!=value` mean the field only where it has that value, or another one. */
+/** `a.b=value` matches a field only if it has that value, and `a.b!=value` only if it has another. */
 const shape = /^([^!=]+)(?:(!?)=(.*))?$/
 
-/** Every place that a path without indexes means, where the value there says something. */
+/** Expands a path without indexes to every location that has a non-empty or matching value. */
 function found(root: Json, path: string, why: string): NotSimulated[] {
   const [, names = "", not, wanted] = shape.exec(path) ?? []
   const says = (value: Json): boolean =>

@@ -62,8 +62,8 @@ type OwnBody =
     }
 
 /**
- * The API server as a program, with the kinds that it serves and the admission that it does. Its config is an {@link ApiServerConfig} in
- * part; it needs a store on its own host, or `config.etcd`.
+ * Creates the API server program for the given kinds and admission plugins. Its config is a partial {@link
+ * ApiServerConfig}. It needs etcd on its own host, or `config.etcd`.
  */
 function createApiServer({
   registry,
@@ -83,7 +83,7 @@ function createApiServer({
       const deliveries = receive(context, state.net, body)
       if (!deliveries && onBackend(driver, state, context, body)) return
       if (!deliveries) return onOwn(driver, resources, state, context, body as OwnBody)
-      // Whoever asks the store again must find a new connection.
+      // Handle broken connections first, so that etcd retries use a new connection.
       for (const delivery of deliveries) if (delivery.type === "broken") onBroken(state, context, delivery)
       for (const delivery of deliveries) onDelivery(driver, resources, state, context, delivery)
     },
@@ -153,7 +153,7 @@ function onDelivery(
   else onCompactionAnswer(state, context, tag, delivery)
 }
 
-/** The caches are filled: the server begins what it does on its own account. */
+/** Starts the server's background tasks once the caches are filled. */
 function beginUpkeep(driver: ApiDriver, state: ApiServerState, context: Context): void {
   log(state, context, "I", `secure_serving.go:211] Serving securely on [::]:${state.config.securePort}`)
   checkDefaultCidr(state, context)
@@ -208,7 +208,7 @@ function onOwnAnswer(driver: ApiDriver, state: ApiServerState, context: Context,
     return onDefinitionAnswer(driver, state, context, task.slice(definitionTask.length), code)
   if (task !== identityTask) return onSystemObjectAnswer(driver, state, context, Number(task.split("/")[1]), code)
   onIdentityAnswer(driver, state, context, code)
-  // Real servers look every ten seconds, too, by a clock of its own.
+  // Real servers also run these every ten seconds, on a separate timer.
   if (state.upkeep.step !== "renew") return
   ensureSystemObjects(driver, state, context)
   repairAddresses(driver, state, context)

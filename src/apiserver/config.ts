@@ -7,63 +7,63 @@ import { micros, minutes, seconds, type Micros } from "../base/time.ts"
 import type { ClientTls } from "../net/tls.ts"
 import { nodePorts, serviceCidr } from "./services/ranges.ts"
 
-/** What an API server is configured with: the flags of kube-apiserver that matter here. */
+/** The configuration of an API server: the kube-apiserver flags that are simulated. */
 export interface ApiServerConfig {
-  /** Addresses of etcd's members; empty: the member on the server's own host. */
+  /** Addresses of etcd's members. If empty, the member on the server's own host is used. */
   readonly etcd: readonly string[]
-  /** `--advertise-address` and port: where the server says that it is. */
+  /** `--advertise-address`, with the port. */
   readonly advertiseAddress: string
-  /** Simulated time that handling costs a request, apart from the store's answers. */
+  /** Simulated processing time per request, excluding time spent waiting for etcd. */
   readonly handlingMicros: Micros
-  /** Audit entries that are kept. */
+  /** Maximum number of audit entries to keep. */
   readonly auditMax: number
   /** `--max-requests-inflight` and `--max-mutating-requests-inflight`. */
   readonly readingMax: number
   readonly writingMax: number
   readonly bodyBytesMax: number
-  /** How long the watch cache keeps changes for watches that come back, and how many of each resource. */
+  /** How long the watch cache keeps changes for resuming watches, and how many it keeps per resource. */
   readonly historyMicros: Micros
   readonly historyMin: number
   readonly historyMax: number
   readonly bookmarkMicros: Micros
   /** `--etcd-compaction-interval` */
   readonly compactionMicros: Micros
-  /** Whether it serves metrics.k8s.io itself; else nobody does. */
+  /** Whether the server serves metrics.k8s.io. Nothing else does. */
   readonly metrics: boolean
   /** A copy of `Setup.firstRelease`: no access control, lenient validation, and warnings about what is not enforced. */
   readonly firstRelease: boolean
   /** From `--admission-control-config-file`. */
   readonly podSecurity: PodSecurityConfiguration
-  /** The version that it reports. It behaves like the simulated release in any case. */
+  /** The version that the server reports. It always behaves like the simulated release. */
   readonly release: Release
   /** `--event-ttl` */
   readonly eventTtlSeconds: number
-  /** `--token-auth-file`: whose the bearer tokens are that never change. */
+  /** `--token-auth-file`: the users of static bearer tokens. */
   readonly tokens: Readonly<Record<string, User>>
   readonly securePort: number
   /** `--service-node-port-range` */
   readonly nodePorts: { readonly base: number; readonly size: number }
-  /** `--service-cluster-ip-range`: the range of the default ServiceCIDR, when the server has to create that. */
+  /** `--service-cluster-ip-range`: the range of the default ServiceCIDR, if the server has to create it. */
   readonly serviceCidr: string
   /** `--authorization-mode` */
   readonly authorizers: readonly string[]
   readonly anonymousAuth: boolean
   /** `--enable-bootstrap-token-auth` */
   readonly bootstrapTokens: boolean
-  /** Null for the plugins that kubeadm turns on. */
+  /** Null selects the plugins that kubeadm enables. */
   readonly admission: AdmissionSettings | null
   /** `--tls-cert-file`. Empty if the server reads no files: then it makes no TLS handshakes and writes no log. */
   readonly certificate: string
   /** `--client-ca-file` */
   readonly clientAuthority: string
-  /** For each member in `etcd`. */
+  /** TLS settings for each member in `etcd`. */
   readonly etcdTls: readonly ClientTls[]
   /** The container that it runs in, if any. */
   readonly container: string
 }
 
 export interface AdmissionSettings {
-  /** The names of the plugins that are on. */
+  /** The names of the enabled plugins. */
   readonly plugins: readonly string[]
   readonly notReadySeconds: number
   readonly unreachableSeconds: number
@@ -107,10 +107,10 @@ export const defaults: ApiServerConfig = Object.freeze({
 
 /** How long a request waits for the watch cache to reach a revision: upstream's blockTimeout. */
 export const freshnessTimeout = seconds(3)
-/** How long the server waits until it asks a store again that was not there: gRPC's first back-off. */
+/** Delay before retrying an unreachable etcd: gRPC's initial backoff. */
 export const storeRetry = seconds(1)
 
-/** A unit's configuration, with defaults for what it leaves out, on a host of that address. */
+/** Reads a unit's configuration and fills in defaults. `ownAddress` is the address of its host. */
 export function readConfig(config: Json, ownAddress: string, firstRelease = false): ApiServerConfig {
   const own = { ...defaults, firstRelease, advertiseAddress: `${ownAddress}:${securePort}` }
   const known = isObject(config) ? Object.entries(config).filter(([key]) => Object.hasOwn(defaults, key)) : []

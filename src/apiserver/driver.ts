@@ -35,23 +35,25 @@ import { selectedPlugins } from "./admission/selection.ts"
 
 export type ApiDriver = FlowDriver<Ask, ApiServerState>
 
-/** An answer of the store for a flow. */
+/** Routes an etcd response to the flow that made the request. */
 export interface StoreTag {
   readonly type: "store"
   readonly flow: number
-  /** Whether it is the lease that the flow asked for. */
+  /** Whether the request was to grant an Event lease. */
   readonly lease: boolean
 }
 
 export const requestFlow = "request"
 
-/** Takes the answer to a request that the server has made itself. */
+/** Receives the status code of a loopback request, which the server sends to itself. */
 export type OnOwnAnswer = (state: ApiServerState, context: Context, task: string, code: number) => void
 
-/** A Service with a port on the nodes for each of thousands draws them one by one. */
+/**
+ * Maximum call results per flow. It is high because a Service with thousands of node ports draws each one separately.
+ */
 const resultsMax = 5_000
 
-/** How flows run in this server. */
+/** Creates the driver that runs this server's flows. */
 export function driverOf(server: Server, onOwnAnswer: OnOwnAnswer): ApiDriver {
   const end = (state: ApiServerState, context: Context, flow: number, result: unknown): void => {
     if (endedPart(driver, state, context, flow, result)) return
@@ -74,7 +76,7 @@ export function driverOf(server: Server, onOwnAnswer: OnOwnAnswer): ApiDriver {
   return driver
 }
 
-/** The server as one request sees it. */
+/** The admission plugins and resources that apply to one request. */
 const serverFor = (server: Server, { definitions, config }: ServedArgs): Server => ({
   admission: config.admission
     ? selectedPlugins(config.admission)
@@ -161,7 +163,7 @@ function answerTo(
   }
 }
 
-/** 128 bits from the server's own stream. */
+/** A UID made of 128 bits from the server's random stream. */
 export function drawUid(context: Context): string {
   const word = (): number => context.draw("uid", 2 ** 32)
   return uuid([word(), word(), word(), word()])
@@ -179,7 +181,7 @@ function toStore(
   return "later"
 }
 
-/** How long a request may wait for the store: what its client gives it, at most ten seconds; etcd gives up after seven. */
+/** How long a request waits for etcd: the client's `timeout`, at most ten seconds. etcd itself gives up after seven. */
 function patience({ origins, parentOf }: ApiServerState, flow: number): Micros {
   const info = origins.get(parentOf.get(flow) ?? flow)?.info
   const text = info && first(info.query, "timeout")
@@ -187,7 +189,7 @@ function patience({ origins, parentOf }: ApiServerState, flow: number): Micros {
   return seconds(match ? Math.max(1, Math.min(Number(match[1]), 10)) : 10)
 }
 
-/** The store has answered a flow, or the network has. */
+/** Resumes a flow with etcd's response or a network error. */
 export function onStoreAnswer(
   driver: ApiDriver,
   state: ApiServerState,
@@ -221,7 +223,7 @@ function noteStep({ origins, parentOf }: ApiServerState, part: number, step: Req
   origins.set(flow, { ...origin, steps: [...others.slice(1 - stepsMax), step] })
 }
 
-/** For the audit list: what the request has written. */
+/** Records the revision of a write for the request's audit entry. */
 function noteRevision(
   { origins, parentOf }: ApiServerState,
   part: number,
@@ -234,7 +236,7 @@ function noteRevision(
   origins.set(flow, { ...origin, revisions: [...origin.revisions, answer.header.revision] })
 }
 
-/** One lease of the store serves the events of a minute, at most a thousand of them (upstream's lease manager). */
+/** Events share one etcd lease for a minute, up to a thousand per lease (upstream's lease manager). */
 const leaseReuseMicros = seconds(60)
 const leaseAttachedMax = 1_000
 
@@ -267,7 +269,7 @@ function waitUntil(state: ApiServerState, context: Context, flow: number, revisi
   return "later"
 }
 
-/** The caches have come further: who waited for that goes on. */
+/** Resumes the flows whose awaited revision the caches have now reached. */
 export function onProgress(driver: ApiDriver, state: ApiServerState, context: Context): void {
   if (state.waiting.size === 0) return
   for (const flow of state.waiting.keys()) {
@@ -278,7 +280,7 @@ export function onProgress(driver: ApiDriver, state: ApiServerState, context: Co
   }
 }
 
-/** What a request does is because of whoever asked, not of the news that it waited for. */
+/** Attributes a flow's actions to its request, not to the watch event that resumed it. */
 function onBehalfOfRequest(
   { origins, parentOf }: ApiServerState,
   context: Context,
@@ -288,7 +290,7 @@ function onBehalfOfRequest(
   context.onBehalf(origins.get(parentOf.get(flow) ?? flow)?.cause ?? nothing, act)
 }
 
-/** A flow has waited long enough for the caches. */
+/** Fails a flow that timed out waiting for the caches. */
 export function onPatienceOver(driver: ApiDriver, state: ApiServerState, context: Context, flow: number): void {
   const revision = state.waiting.get(flow)
   if (revision === undefined) return

@@ -42,13 +42,19 @@ import { isReview, review } from "./verbs/review.ts"
 import { update } from "./verbs/update.ts"
 import { watch } from "./verbs/watch.ts"
 
-/** A step that every request passes before it is served: gives why it stops there. A step may ask, as a webhook that authorises will. */
+/**
+ * A step that every request passes before it is served. It returns a Status to reject the request, and may yield server
+ * calls, as an authorization webhook would need to.
+ */
 type Stage = (args: ServedArgs) => MayAsk<Status | undefined>
 
-/** In upstream's order (DefaultBuildHandlerChain). Who asks, what the path says and the limits of requests in flight come before the flow begins. */
+/**
+ * In upstream's order (DefaultBuildHandlerChain). Authentication, path parsing and the in-flight limits run before the
+ * flow starts.
+ */
 const stages: readonly Stage[] = [takeTime, limitBody, authorize]
 
-/** Serves one request: every stage, then what its verb asks for. */
+/** Serves one request: runs every stage, then the verb's handler. */
 export function* serveRequest(given: Server, served: ServedArgs): Asking<Answer | Status> {
   for (const stage of stages) {
     const step = stage(served)
@@ -60,16 +66,16 @@ export function* serveRequest(given: Server, served: ServedArgs): Asking<Answer 
   if (!config.firstRelease && isUnavailable(served)) return text("service unavailable\n", 503)
   if (!info.isResourceRequest) return yield* answerPath(server, served)
   const resource = server.resources.of(info)
-  // Custom resources have no routes of their own: where there is none of that name, there is no page.
+  // Custom resources have no routes of their own, so an unknown one gets the plain "page not found".
   if (!resource)
     return server.resources.registry.kinds.some(({ group, defined }) => group === info.apiGroup && !defined)
       ? noSuchResource()
       : pageNotFound
   if (info.namespace !== "" && !resource.kind.namespaced && info.resource !== "namespaces")
     return resource.kind.defined ? pageNotFound : noSuchResource()
-  // Authorised like a GET, and then there is no route.
+  // A HEAD is authorised like a GET, but has no route.
   const routed = request.method === "HEAD" ? methodNotAllowed() : handlerOf(served, resource)
-  // A proxy passes every method and media type on.
+  // A proxy forwards every method and media type.
   const isProxy = info.subresource === "proxy" && resource.kind.subresources.includes("proxy")
   const handler = isProxy ? proxy : routed
   if (isFailure(handler)) return handler
@@ -101,7 +107,10 @@ export function* serveRequest(given: Server, served: ServedArgs): Asking<Answer 
 const listTypes = [...objectTypes, "application/json;stream=watch"]
 const watchTypes = ["application/json", "application/json;stream=watch"]
 
-/** What is to become of the answer, by the Accept header. What is no part of an object, such as a token, can be nothing else. */
+/**
+ * The output format that the Accept header requests. Subresources that are not part of an object, such as a token,
+ * cannot be converted.
+ */
 function formAskedFor({ request, info }: ServedArgs, { kind }: Resource): Form | undefined | Status {
   const below = info.subresource === "" ? undefined : subresourceOf(kind, info.subresource)
   const isPart = below === undefined ? kind.verbs.includes("get") : below.kind === undefined || "get" in below.handlers
@@ -118,7 +127,7 @@ function* inForm({ resource }: Exchange, form: Form, answer: Answer): Asking<Ans
   return isFailure(body) ? body : { ...answer, body }
 }
 
-/** What handling costs, apart from the store's answers. */
+/** Simulates the processing time of a request, excluding time spent waiting for etcd. */
 function* takeTime({ config }: ServedArgs): Asking<undefined> {
   yield { type: "sleep", micros: config.handlingMicros }
   return undefined
@@ -139,10 +148,10 @@ const verbs: Readonly<Record<string, Handler>> = {
   deletecollection: (exchange) => removeCollection(exchange),
 }
 
-/** Verbs of one object, and the one of a collection: with a path of the other sort there is no route. */
+/** Verbs that require an object name in the path. Without one there is no route. */
 const named: readonly string[] = ["update", "patch"]
 
-/** What can be asked of a collection in all namespaces. */
+/** Verbs that work across all namespaces. */
 const everywhere: readonly string[] = ["list", "watch"]
 
 function handlerOf({ info }: ServedArgs, { kind }: Resource): Handler | Status {

@@ -2,7 +2,7 @@ import { expect, it } from "vitest"
 import { runCase } from "../testing/case-runner.ts"
 import { podRoomOf, whyTooManyPods } from "./pod-limit.ts"
 
-it("warns at once about more replicas than a cluster holds", () => {
+it("warns immediately about more replicas than the cluster can hold", () => {
   const session = `
 $ kubectl create deployment web --image=nginx --replicas=0
 reject Warning

@@ -27,7 +27,7 @@ export function podRoomOf(
 const explanation = (max: number): string =>
   `not simulated: this cluster holds at most ${max} Pods. The limit is Orrery's, not Kubernetes'`
 
-/** Refuses a Pod for which there is no room. Static Pods' mirrors and other system Pods are always accepted. */
+/** Rejects a Pod beyond the limit. Mirror Pods and other system Pods are always accepted. */
 export function* whyTooManyPods({ resource }: Exchange, { metadata }: ApiObject): Asking<Status | undefined> {
   if (resource.kind.schema !== "v1/Pod" || metadata.namespace === "kube-system") return undefined
   const room = (yield { type: "pod room" }) as PodRoom | null
@@ -38,7 +38,7 @@ export function* whyTooManyPods({ resource }: Exchange, { metadata }: ApiObject)
 
 type Workload = ApiObject & { readonly spec?: { readonly replicas?: unknown; readonly parallelism?: unknown } }
 
-/** Warns whoever asks a workload for more Pods than the cluster can hold. */
+/** Adds a warning if a workload requests more Pods than the cluster can hold. */
 export function* podLimitWarnings({ resource }: Exchange, { spec }: Workload): Asking<readonly string[]> {
   const field = resource.kind.kind === "Job" ? "parallelism" : "replicas"
   const wanted = spec?.[field]

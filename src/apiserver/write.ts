@@ -20,27 +20,30 @@ import { objectOf, revisionOf, toValue, withRevision } from "./stored.ts"
 import { fillForUpdate } from "./system-fields.ts"
 import { podLimitWarnings } from "./pod-limit.ts"
 
-/** What is to become of an object. `after: "remove"` deletes it right after it was written; `last` is what its writer is told of what it ended. */
+/**
+ * The change to make to an object. `after: "remove"` deletes it right after writing it. `last` is the version returned
+ * to a client whose update removes the object.
+ */
 export type Change =
   | { readonly type: "put"; readonly draft: ApiObject; readonly after?: "remove" }
   | { readonly type: "remove"; readonly last?: ApiObject }
   | { readonly type: "keep" }
 
-/** What became of it: the object as it is or last was, in its stored form. */
+/** The result of a write: the object's current or last version, in its stored form. */
 export interface Outcome {
   readonly object: ApiObject
   readonly done: "created" | "updated" | "removed" | "kept"
 }
 
-/** Decides from the present object, in the form of the resource. Asked again with a newer one where it was stale. */
+/** Decides on a change from the current object, in its served form. It is called again if that object was stale. */
 export type Decide = (current: ApiObject | undefined) => MayAsk<Change | Status>
 
-/** Tries of one write that meets other writes each time. Upstream does not count; a client's patience ends first. */
+/** Maximum attempts of a write that keeps conflicting. Upstream has no limit and relies on the client's timeout. */
 const triesMax = 20
 
 /**
- * Reads, decides and writes on condition that nothing has changed meanwhile (upstream's GuaranteedUpdate). The cache's version is tried
- * first, which saves a read; whatever is refused or unchanged by it is decided again on the store's own.
+ * Reads, decides and writes with compare-and-swap (upstream's GuaranteedUpdate). The cached version is tried first,
+ * which saves a read. A rejection or no-op based on the cache is decided again on etcd's version.
  */
 export function* write(exchange: Exchange, key: string, decide: Decide): Asking<Outcome | Status> {
   const outcome = yield* tryToWrite(exchange, key, decide)
@@ -76,7 +79,7 @@ function* tryToWrite(exchange: Exchange, key: string, decide: Decide): Asking<Ou
   return conflict(resource.name, exchange.info.name)
 }
 
-/** A write of what is there already writes nothing, and gives the same resourceVersion back. */
+/** A write that changes nothing is skipped and keeps the resourceVersion. */
 function isUnchanged({ resource }: Exchange, change: Change, current: ApiObject | undefined): boolean {
   return (
     change.type === "put" &&
@@ -109,7 +112,7 @@ function* commit(
   const object = withRevision(value, answer.header.revision)
   if (change.after === "remove") {
     const removed = yield* remove(exchange, key, object)
-    // Whoever removed it between the two writes has done what was asked.
+    // If another request removed the object between the two writes, the deletion still succeeded.
     return "stale" in removed && removed.stale === undefined ? { object, done: "removed" } : removed
   }
   return { object, done: current ? "updated" : "created" }
@@ -147,7 +150,7 @@ function found(response: unknown): ApiObject | undefined {
   return kvs[0] && objectOf(kvs[0])
 }
 
-/** How a draft is put into the store: Events on a lease that ends them after their hour. */
+/** The etcd put for a draft. Events are attached to a lease that expires them after their TTL. */
 function* putOperation(
   { resource, dryRun }: Exchange,
   key: string,
@@ -160,7 +163,10 @@ function* putOperation(
   return isFailure(lease) ? lease : { type: "put", key, value, lease }
 }
 
-/** Everything between what a client wants an existing object to be and the store: preconditions, admission, preparation, validation. */
+/**
+ * Takes an update of an existing object through preconditions, admission, preparation and validation, and returns the
+ * change to store.
+ */
 export function* changeOf(
   exchange: Exchange,
   draft: ApiObject,
@@ -214,7 +220,7 @@ function whyPreconditionFails(
   }
   if (!metadata.resourceVersion) {
     if (resource.kind.allowUnconditionalUpdate) return undefined
-    // Upstream it is the store's side that says so, which knows no kinds.
+    // Upstream's storage layer raises this error, so it names the resource instead of the kind.
     const { group, resource: kind } = resource.name
     return invalid({ group, kind }, info.name, [
       {
@@ -227,11 +233,11 @@ function whyPreconditionFails(
   return metadata.resourceVersion === resourceVersion ? undefined : conflict(resource.name, info.name)
 }
 
-/** Another object than the one that was meant is there, in the words of upstream's store. */
+/** Upstream's storage error for a failed UID precondition. */
 export const anotherUid = (key: string, meant: string, uid: string | undefined): string =>
   `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: ${meant}, UID in object meta: ${uid}`
 
-/** An object whose deletion waited for its finalizers goes with the last of them (upstream: ShouldDeleteDuringUpdate). */
+/** A terminating object is deleted when its last finalizer is removed (upstream: ShouldDeleteDuringUpdate). */
 function isFinished(draft: ApiObject): boolean {
   const { deletionTimestamp, finalizers, deletionGracePeriodSeconds = 0 } = draft.metadata
   return (

@@ -80,7 +80,7 @@ function warnOfUnknownNames(
     if (!glossary.some(({ id }) => id === term)) warn(`the glossary has no term ${term}`, link)
 }
 
-/** `failures` has one entry per seed: "" where the attempt went as it should. */
+/** `failures` has one entry per seed, which is "" if the attempt had the expected result. */
 function printRow(attempt: Attempt, failures: readonly string[]): void {
   const good = failures.filter((failure) => failure === "").length
   const expected = attempt.file === "" ? "does not pass" : isSolution(attempt) ? "passes" : "gets its feedback"

@@ -25,7 +25,7 @@ const everything =
   "?allowWatchBookmarks=true&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&timeoutSeconds=N&watch=true"
 
 describe("an informer", () => {
-  it("begins with everything there is, and knows nothing before that is whole", () => {
+  it("requests the initial events, and syncs only when they are complete", () => {
     const follower = new FollowerWorld({
       server: program([{ chunks: [[said("ADDED", "a", 5), said("ADDED", "b", 3)]] }]),
     })
@@ -35,7 +35,7 @@ describe("an informer", () => {
     expect([complete.state.leases.synced, changesOf(complete)]).toEqual([true, ["default/a - > 7", "default/b - > 7"]])
   })
 
-  it("asks for five to ten minutes, and goes on from its last revision when they are over, a bookmark's too", () => {
+  it("watches for five to ten minutes, then resumes from the last revision, including a bookmark's", () => {
     const bookmarked: Line = {
       chunks: [
         [
@@ -66,7 +66,7 @@ describe("an informer", () => {
     expect(changesOf(follower)).toEqual(["default/a - > 7", "default/a 7 > 9"])
   })
 
-  it("begins anew where the first objects broke off, or the server has forgotten its revision", () => {
+  it("relists if the initial events are interrupted or its revision has expired", () => {
     const brokenOff: Line = { chunks: [[said("ADDED", "a", 3)]], ends: true }
     const tooOld: Line = {
       chunks: [
@@ -100,7 +100,7 @@ describe("an informer", () => {
     ])
   })
 
-  it("takes nothing from a watch that it has given up", () => {
+  it("ignores events from an abandoned watch", () => {
     const failed: Line = {
       chunks: [
         [{ type: "ERROR", object: { kind: "Status", apiVersion: "v1", code: 500, metadata: {} } }],
@@ -112,7 +112,7 @@ describe("an informer", () => {
     expect(changesOf(follower)).toEqual(["default/a - > 7", "default/a 7 > 9"])
   })
 
-  it("waits 0.8 s after a failure, doubling up to 30 s, with as much again of chance", () => {
+  it("backs off from 0.8 s, doubling up to 30 s, with up to 100% jitter", () => {
     const follower = new FollowerWorld({ server: program([{ status: 500 }]) })
     follower.run(minutes(5))
     const pauses = pausesOf(follower)

@@ -8,7 +8,7 @@ import type { Body, Context, EventId } from "../sim/types.ts"
 import { reindex, type Indexed, type IndexName } from "./indexes.ts"
 import { unwatch, watch, type ApiClient, type Asker, type Heard } from "./api-client.ts"
 
-/** What is watched: a resource, perhaps of one namespace or narrowed by a selector. */
+/** The resource to watch, optionally limited by namespace or selector. */
 export interface Watched {
   readonly group: string
   readonly version: string
@@ -19,14 +19,14 @@ export interface Watched {
   readonly labelSelector?: string
   /** The only fields that are read, such as "spec.podCIDR". Other fields of the cached objects may be out of date. */
   readonly reads?: readonly string[]
-  /** What the cache can be asked by, besides names. */
+  /** The secondary indexes to maintain. */
   readonly indexes?: readonly IndexName[]
 }
 
 /**
- * A cache of the objects of one kind that follows the server, as client-go's reflector and store: a watch that begins with all
- * objects ("watch list", the default since 1.35), then changes; broken watches go on from the last revision, and where the
- * server no longer has it everything comes again.
+ * A cache of the objects of one kind, like client-go's reflector and store. Its watch starts with all existing objects
+ * ("watch list", the default since 1.35), followed by changes. A broken watch resumes from the last revision. If the
+ * server no longer has that revision, the informer relists.
  */
 export interface Informer {
   readonly name: string
@@ -35,18 +35,18 @@ export interface Informer {
   /** By "namespace/name", or "name". */
   readonly cache: Table<string, ApiObject>
   readonly indexed: Indexed
-  /** The objects of a list that is still coming in. */
+  /** The objects received so far during a list. */
   readonly incoming: Table<string, ApiObject>
   listing: boolean
-  /** Whether the cache has been whole once. */
+  /** Whether the first list has completed. */
   synced: boolean
   revision: string
-  /** Which watch is the present one: what belongs to an earlier one is late. */
+  /** Identifies the current watch, so that replies to earlier ones are ignored. */
   attempt: number
   failures: number
-  /** When the first of those failures was. */
+  /** The time of the first of those failures. */
   failingSince: Micros
-  /** When the present watch was asked for, and whether it has told anything. */
+  /** When the current watch was requested, and whether it has delivered any event. */
   openedAt: Micros
   told: boolean
 }
@@ -55,7 +55,7 @@ export interface Change {
   readonly key: string
   readonly object: ApiObject | undefined
   readonly before: ApiObject | undefined
-  /** The message that told it or, where that told of several things, what made this one. */
+  /** The message that delivered this change. If the message carried several, the cause of this one. */
   readonly cause: EventId
 }
 
@@ -74,7 +74,7 @@ const backoffFirst = millis(800)
 const backoffMax = seconds(30)
 /** The backoff starts over after this long, even if every attempt has failed. */
 const backoffReset = minutes(2)
-/** A watch that ends sooner and without a word has failed. */
+/** A watch that ends sooner than this without any event counts as a failure. */
 const livedMin = seconds(1)
 /** Watches last five to ten minutes. */
 const watchSecondsMin = 300
@@ -121,19 +121,19 @@ export function follow(context: Context, net: Sockets, client: ApiClient, self: 
   watch(context, net, client, asker, `${collectionPath(watched, watched.namespace)}${query}`, tag, headers)
 }
 
-/** Follows no more: what is still on its way for this informer is not to be given to it. */
+/** Stops the informer and discards its replies in flight. */
 export function unfollow(context: Context, net: Sockets, client: ApiClient, { name }: Informer): void {
   context.cancel(`informer/${name}`)
   unwatch(context, net, client, (tag) => (tag as Partial<InformerTag> | undefined)?.informer === name)
 }
 
-/** Whether something heard, or a timer, is for this informer. */
+/** Whether a reply or timer belongs to this informer. */
 export function concerns(self: Informer, what: Heard | Body): boolean {
   if ("tag" in what) return (what.tag as Partial<InformerTag> | undefined)?.informer === self.name
   return what.type === "informer/retry" && (what as InformerTimer).informer === self.name
 }
 
-/** Takes what was heard for this informer; gives the changes of its cache, in order. */
+/** Handles a reply or timer for this informer. Returns the changes to its cache, in order. */
 export function hearInformer(
   context: Context,
   net: Sockets,
@@ -150,7 +150,7 @@ export function hearInformer(
   if (heard.type === "events") return takeEvents(context, self, heard.items as readonly WatchItem[])
   if (heard.type === "answer" && heard.response.status === 200) return []
   if (heard.type === "answer" && heard.response.status === 410) self.revision = ""
-  // A watch that lived goes on at once, also when its connection broke; where that fails it waits.
+  // A healthy watch resumes immediately, even if its connection broke. Otherwise, back off.
   again(
     context,
     self,
@@ -171,7 +171,7 @@ function takeEvents(context: Context, self: Informer, items: readonly WatchItem[
   const changes: Change[] = []
   for (const [place, item] of items.entries()) {
     if (item.type === "ERROR") {
-      // Too old, or whatever else went wrong in there: everything comes again, unless the server only asks for patience.
+      // Relist after any error, such as an expired revision, except for 429 Too Many Requests.
       if ((item.object as unknown as Status).code !== 429) self.revision = ""
       again(context, self, false)
       return changes
@@ -212,7 +212,7 @@ function store(self: Informer, key: string, before: ApiObject | undefined, objec
   reindex(self.indexed, self.watched.indexes ?? [], before, object)
 }
 
-/** The list is whole: it takes the cache's place, and what differs are changes. */
+/** Replaces the cache with the completed list, and returns the differences. */
 function replace(self: Informer, cause: EventId): Change[] {
   const changes: Change[] = []
   for (const [key, before] of self.cache.clone().entries()) {
@@ -236,7 +236,7 @@ function replace(self: Informer, cause: EventId): Change[] {
   return changes
 }
 
-/** Watches again: at once after a watch that had lived, after a back-off where it failed. */
+/** Schedules the next watch: immediately after a healthy one, or after a backoff if it failed. */
 function again(context: Context, self: Informer, lived: boolean): void {
   self.attempt++
   if (self.listing) self.revision = ""

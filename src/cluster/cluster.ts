@@ -18,11 +18,11 @@ import { withNodeFiles } from "./node-files.ts"
 
 export interface Cluster {
   readonly setup: Setup
-  /** How it is split; undefined where it is not. */
+  /** How the cluster is split into shards; undefined for a single shard. */
   readonly split: Split | undefined
 }
 
-/** A topology made ready to run: its hosts, programs and network, and how it is split into shards. */
+/** Prepares a topology to run: its hosts, programs and network, and its split into shards. */
 export function openCluster(
   topology: Topology,
   options: { readonly epochMicros: number; readonly shards: number; readonly strict?: boolean },
@@ -51,7 +51,7 @@ export function openCluster(
   return { setup, split: { shards: options.shards, shardOf: shards, floor: floorBetweenHosts(defaultLatencies) } }
 }
 
-/** The world that a recording leads to at `until`; or why it can't be run. */
+/** Replays a recording up to `until`. Returns the world, or an error if the topology is invalid. */
 export function replay(recording: Recording, until: Micros): World | { readonly error: string } {
   const topology = readTopology({ ...recording.topology, seed: recording.seed })
   if ("error" in topology) return topology

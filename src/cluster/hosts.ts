@@ -28,17 +28,20 @@ import {
 import { releaseOf, type NodeSize, type Topology } from "./topology.ts"
 import { profileOf } from "./profiles.ts"
 
-/** systemd starts a kubelet that ended again after 10 s (kubeadm's drop-in). */
+/** systemd restarts the kubelet 10 s after it exits (kubeadm's drop-in). */
 const kubeletRestart = seconds(10)
-/** So does containerd's own unit after 5 s. */
+/** containerd's unit restarts it after 5 s. */
 const runtimeRestart = seconds(5)
-/** A control plane's init starts its binaries again after a second. */
+/** A control plane machine's init restarts its components after one second. */
 const partRestart = seconds(1)
 
-/** Up to this many workers 10.244.0.0/16 is enough for a /24 a node. */
+/** Up to this many workers, 10.244.0.0/16 has a /24 for each node. */
 const smallMax = 250
 
-/** The machines of a topology, control planes first and what stands before them; then workers, the registry, from which nodes pull images, and the learner's laptop. */
+/**
+ * The machines of a topology, in order: the control planes and their load balancer, the workers, the image registry,
+ * and the learner's laptop.
+ */
 export function hostsOf(topology: Topology): HostSpec[] {
   const planes = Array.from({ length: topology.controlPlanes }, (_, i) =>
     asInstance(topology, controlPlane(topology, i)),
@@ -60,20 +63,26 @@ const spares = (topology: Topology): readonly HostSpec[] =>
     asSpare(topology, worker(topology, topology.nodes + i, zoneName(i % topology.zones))),
   )
 
-/** Another worker for a cluster that runs, in that zone: `index` workers were there before it. It is bought, delivered and switched on at once, and boots. */
+/**
+ * A worker to add to a running cluster in `zone`. `index` is the number of workers before it. It starts booting
+ * immediately.
+ */
 export function anotherWorker(topology: Topology, index: number, zone: string): HostSpec {
   const spec = worker(topology, index, zone)
   return { ...spec, startMicros: spec.bootMicros }
 }
 
-/** Whether the Pod network, kube-proxy and CoreDNS are there: where kubelets run the control plane, too. */
+/**
+ * Whether the cluster has the Pod network, kube-proxy and CoreDNS. They require a control plane that runs as static
+ * Pods.
+ */
 const hasAddons = (topology: Topology): boolean =>
   hasKubelets(topology) && topology.controlPlane === "pods" && !topology.without.includes("addons")
 
 const addonImagesOf = (topology: Topology): readonly string[] =>
   profileOf(topology).addonImages.map((image) => addonImageAt(image, releaseOf(topology)))
 
-/** Several control planes have one address: that of a load balancer. */
+/** Several control planes share one address, that of a load balancer. */
 const hasBalancer = ({ controlPlanes }: Topology): boolean => controlPlanes > 1
 
 /** How many machines belong to the control plane. */
@@ -82,7 +91,10 @@ const frontOf = (topology: Topology): number =>
 
 const hasKubelets = ({ nodes, without }: Topology): boolean => nodes > 0 && !without.includes("kubelets")
 
-/** Which shard a host belongs to: the control plane, the laptop and users, all of whom a director sees, in the first; workers and the registry dealt over the others. */
+/**
+ * Assigns hosts to shards. The first shard has everything that the scenario runner reads: the control plane, the laptop
+ * and the users. Workers and the registry are distributed over the others.
+ */
 export function shardOf(topology: Topology, shards: number): (host: HostId) => number {
   const laptopId = laptopOf(topology)
   const usersId = hasAddons(topology) ? laptopId - 1 : laptopId
@@ -93,14 +105,14 @@ export function shardOf(topology: Topology, shards: number): (host: HostId) => n
       : 1 + ((host - frontOf(topology) - 1) % (shards - 1))
 }
 
-/** The laptop's number: only a profile's extra hosts come after it. Its terminal is its first process. */
+/** The laptop's host ID. Only a profile's extra hosts come after it. Its terminal is its first process. */
 export const laptopOf = (topology: Topology): HostId =>
   (frontOf(topology) + topology.nodes + (hasKubelets(topology) ? 1 : 0) + (hasAddons(topology) ? 1 : 0) + 1) as HostId
 
-/** Who directs plays sits on the laptop: see `scenarios/director.ts`. */
+/** The actor ID of the scenario runner, which runs on the laptop. See `scenarios/runner.ts`. */
 export const directorOf = (topology: Topology): ActorId => actorId(laptopOf(topology), 2)
 
-/** Where somebody sits at a machine of the cluster. */
+/** The root shell on a cluster machine. */
 const consoleUnit: Unit = {
   name: "node-shell",
   program: "node-shell",
@@ -122,11 +134,11 @@ const monitorUnit: Unit = {
   takesMessages: true,
 }
 
-/** Whether somebody can sit at that machine. */
+/** Whether the machine has a shell. */
 export const hasConsole = ({ units }: Pick<HostSpec, "units">): boolean =>
   units.some(({ name }) => name === consoleUnit.name)
 
-/** The terminal of the laptop, or the console of the machine of that name; undefined where there is none. */
+/** The laptop's terminal, or the console of the named machine; undefined if there is none. */
 export function terminalAt(
   name: string | undefined,
   hosts: readonly Member[],
@@ -242,7 +254,7 @@ function etcdMachine(topology: Topology, index: number): HostSpec {
   }
 }
 
-/** What kubeadm was told when it set the cluster up. */
+/** The kubeadm configuration that the cluster was set up with. */
 export function clusterSettingsOf(topology: Topology): ClusterSettings {
   // A negative rate lifts a client's limit.
   const rates = topology.clientLimits ? {} : { "kube-api-qps": "-1" }
@@ -285,14 +297,14 @@ function partsOf(topology: Topology, index: number): readonly PlanePart[] {
   return parts.flatMap(([part, wanted]) => (wanted ? [part] : []))
 }
 
-/** kubeadm marks the Node of a control plane after it has registered; here it registers so. */
+/** kubeadm labels a control plane Node after it has registered. Here the kubelet registers it with these labels. */
 const planeLabels = {
   "node-role.kubernetes.io/control-plane": "",
   "node.kubernetes.io/exclude-from-external-load-balancers": "",
 }
 const planeTaints = [{ key: "node-role.kubernetes.io/control-plane", effect: "NoSchedule" }]
 
-/** A part that is stopped has its manifest beside the folder, where the kubelet does not look. */
+/** Stopping a component moves its manifest out of the folder that the kubelet watches. */
 const keptPart = (part: PlanePart): Kept => ({
   name: part,
   file: manifestPath(part),
@@ -330,16 +342,16 @@ function kubeletConfig(
   }
 }
 
-/** What the kubelet asks for sandboxes, containers and images. */
+/** The container runtime, which provides the kubelet with sandboxes, containers and images. */
 const runtime = (topology: Topology): Unit =>
   unit("containerd", { registry: registryAddress, ...delaysOf(topology) }, runtimeRestart)
 
-/** What a runtime's work takes, where it is not as usual. */
+/** The topology's overrides of how long runtime operations take. */
 function delaysOf({ delays }: Topology): JsonObject {
   return Object.fromEntries(Object.entries(delays).map(([work, delay]) => [`${work}Micros`, parseDuration(delay) ?? 0]))
 }
 
-/** A machine of its own before the API servers, in the first one's zone. */
+/** The load balancer in front of the API servers: a separate machine in the first control plane's zone. */
 function balancer(topology: Topology): HostSpec {
   const servers = Array.from({ length: topology.controlPlanes }, (_, i) => planeAddress(i))
   return host(
@@ -350,10 +362,10 @@ function balancer(topology: Topology): HostSpec {
   )
 }
 
-/** Where whoever is not of the control plane finds the API (kubeadm's `controlPlaneEndpoint`). */
+/** The API address for clients outside the control plane (kubeadm's `controlPlaneEndpoint`). */
 const endpointOf = (topology: Topology): string => (hasBalancer(topology) ? balancerAddress : planeAddress(0))
 
-/** Outside the datacenter, as Docker Hub is. */
+/** The image registry. Like Docker Hub, it is outside the datacenter. */
 export const registry = ({ images }: Topology): HostSpec =>
   host(
     "registry",
@@ -362,7 +374,10 @@ export const registry = ({ images }: Topology): HostSpec =>
     0 as Micros,
   )
 
-/** Where users' requests come from: a machine outside the datacenter that is on the cluster's network, as one that joined it without a kubelet. */
+/**
+ * The source of user traffic: a machine outside the datacenter that is on the cluster network, like a node without a
+ * kubelet.
+ */
 const users = (topology: Topology): HostSpec =>
   host(
     "users",
@@ -375,14 +390,17 @@ const users = (topology: Topology): HostSpec =>
     usersStart,
   )
 
-/** The laptop reaches the cluster's own addresses by way of the control plane's machine, as through a VPN, and asks its DNS. */
+/**
+ * The laptop reaches Service and Pod addresses through the control plane machine, as over a VPN, and uses the cluster's
+ * DNS.
+ */
 const routesOfLaptop = (topology: Topology): Json =>
   hasAddons(topology)
     ? [serviceCidr, clusterCidrOf(topology)].map((to) => ({ to, via: planeAddress(0), device: "tun0" }))
     : []
 const resolvConf = `search default.svc.${clusterDns.domain} svc.${clusterDns.domain} ${clusterDns.domain}\nnameserver ${clusterDns.address}\noptions ndots:5\n`
 
-/** Where the learner works: outside the datacenter, too. What kubectl needs to know lies there, and manifests to begin with. */
+/** The learner's machine, outside the datacenter. It has a kubeconfig and example manifests. */
 const laptop = (topology: Topology, machines: readonly HostSpec[]): HostSpec => ({
   ...host(
     "laptop",
@@ -402,7 +420,7 @@ const laptop = (topology: Topology, machines: readonly HostSpec[]): HostSpec => 
   },
 })
 
-/** The machines' names, as whoever sets up a small cluster writes them down; one that is bought later is not among them. */
+/** /etc/hosts with the names of the initial machines. Machines that are added later are not listed. */
 const hostsFile = (machines: readonly HostSpec[]): string =>
   `127.0.0.1\tlocalhost laptop\n${machines.map(({ name, facts }) => `${textAt(facts, "address")}\t${name}\n`).join("")}`
 
@@ -418,12 +436,12 @@ const unit = (program: string, config: Json, restartMicros: Micros): Unit => ({
   restartMicros,
 })
 
-/** Kubelets are started when the control plane answers, as whoever sets up a cluster does. */
+/** Workers start once the control plane responds, as in a manual setup. */
 const workersStart = millis(1_800)
-/** Nobody has use for a cluster before that. */
+/** The cluster cannot serve traffic any earlier. */
 const usersStart = seconds(3)
 
-// Real machines take half a minute to boot; the lesson is in what follows.
+// Real machines take half a minute to boot. Booting is shortened, because lessons are about what follows it.
 const host = (name: string, facts: HostSpec["facts"], units: readonly Unit[], startMicros: Micros): HostSpec => ({
   name,
   facts,

@@ -52,7 +52,7 @@ export const internet: Program = {
   },
 }
 
-/** Other public names may well exist, so they are not denied: their lookup fails. */
+/** Other public names may exist, so their lookup fails instead of reporting that they do not. */
 function answerOf({ id, name, type }: Question): Answer {
   const address = sites.get(name.toLowerCase().replace(/^www\./, ""))
   const code = address !== undefined ? "NOERROR" : isPublicName(name) ? "SERVFAIL" : "NXDOMAIN"

@@ -1,5 +1,5 @@
-// What kubeadm leaves behind besides certificates and manifests: packages, stored configuration and a way to join again.
-// With `setup: manual` it has not run at all, and the machines have only their packages.
+// The state that kubeadm leaves besides certificates and manifests: packages, stored configuration and the means to
+// join again. With `setup: manual` it has not run at all, and the machines have only their packages.
 import { formatToken, tokenSecret, type BootstrapToken } from "../api/bootstrap-token.ts"
 import { textAt } from "../base/json-path.ts"
 import type { JsonObject } from "../base/json.ts"
@@ -85,7 +85,7 @@ const reconfigured = (unit: Unit, fields: JsonObject): Unit => ({
   config: { ...(unit.config as JsonObject), ...fields },
 })
 
-/** Whoever set up an external etcd has copied its client certificate to the first control plane machine. */
+/** With an external etcd, its client certificate has already been copied to the first control plane machine. */
 function etcdClientFiles({ etcdTopology }: Topology, { name, disk }: HostSpec): Readonly<Record<string, unknown>> {
   if (etcdTopology !== "external" || !/^control-plane(-1)?$/.test(name)) return {}
   const paths = [certificatePath("etcd/ca"), certificatePath("apiserver-etcd-client"), keyPath("apiserver-etcd-client")]

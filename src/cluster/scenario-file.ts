@@ -13,7 +13,7 @@ import { unquotedTemplate } from "../scenarios/script/unquoted-template.ts"
 import { copyingMistake } from "../scenarios/script/yaml-mistakes.ts"
 import { readTopology, topologyShape, type Topology } from "./topology.ts"
 
-/** A scenario as its file has it. */
+/** A parsed scenario file. */
 export interface Scenario {
   readonly name: string
   readonly seed: number
@@ -22,14 +22,14 @@ export interface Scenario {
   readonly minutes?: number | undefined
   /** Markdown to show when it has ended. */
   readonly debrief?: string | undefined
-  /** With the texts of its files in it. */
+  /** The script, with its referenced files inlined. */
   readonly script: JsonObject
 }
 
-/** What is wrong with a file, and where in its text. */
+/** A problem in a file, with its line and column. */
 export interface FileProblem extends Problem, YamlPlace {}
 
-/** A scenario is a resource of its own, which no cluster serves. */
+/** The schema of a scenario file. It has the form of a Kubernetes resource, but no cluster serves it. */
 export const scenarioShape = record({
   apiVersion: oneOf("orrery.dev/v1alpha1"),
   kind: oneOf("Scenario"),
@@ -56,13 +56,13 @@ interface Bad {
   readonly problems: readonly FileProblem[]
 }
 
-/** Finds the places of what is wrong. */
+/** Adds line and column numbers to the problems. */
 function placed(source: string, problems: readonly Problem[]): Bad {
   const placeOf = placesIn(source)
   return { problems: problems.map((each) => ({ ...each, ...placeOf(each.path) })) }
 }
 
-/** The one document of a text, where it has that shape. */
+/** Parses a file's single YAML document and validates it against `shape`. */
 function documentOf(source: string, shape: Shape<unknown>): { readonly value: JsonObject } | Bad {
   const { documents, problem } = readDocuments(source)
   const [document, ...more] = documents
@@ -78,7 +78,7 @@ function documentOf(source: string, shape: Shape<unknown>): { readonly value: Js
   return misshapen.length > 0 ? placed(source, misshapen) : { value: value as JsonObject }
 }
 
-/** Reads what solves a scenario, and gives the script in which somebody does that. Never throws. */
+/** Reads a solution file and returns the scenario's script with the solution's steps appended. Never throws. */
 export function readSolution(
   source: string,
   files: Files,
@@ -89,7 +89,7 @@ export function readSolution(
   const own = (script["timeline"] ?? []) as readonly Json[]
   const solved = { ...script, timeline: [...own, ...(withFiles(read.value, files)["timeline"] as readonly Json[])] }
   const play = readPlay(solved)
-  // Its cues are counted from its own first one.
+  // Report step indices relative to the solution's own timeline.
   return "play" in play
     ? { script: solved }
     : placed(
@@ -101,7 +101,7 @@ export function readSolution(
       )
 }
 
-/** Reads the text of a scenario; or tells all that is wrong with it, by line and field. Never throws. */
+/** Parses a scenario file, or returns all its problems with line and field. Never throws. */
 export function readScenario(
   source: string,
   files: Files,
@@ -148,7 +148,7 @@ export function readScenario(
       }
 }
 
-/** What a cue complained of when it was played, at its place in the text of a scenario or solution; nothing where that has no such cue. */
+/** Locates a step's runtime error in a scenario or solution file. Empty if the file has no such step. */
 export function problemsOfCue(source: string, cue: string, message: string): readonly FileProblem[] {
   const file = readDocuments(source).documents[0]?.value as JsonObject
   const timeline = "spec" in file ? ["spec", "timeline"] : ["timeline"]

@@ -12,36 +12,45 @@ import { problemOfDeclarations } from "../containers/images/index.ts"
 import { hasCloud } from "./cloud.ts"
 import { firstProfile, latestProfile } from "./profile-ids.ts"
 
-/** What a cluster is made of: one schema for the page, recordings, lessons and scenarios. */
+/** The description of a cluster. The page, recordings, lessons and scenarios share this schema. */
 export interface Topology {
   /** The generation of initial hosts, add-ons, files and flags: see `profiles.ts`. */
   readonly profile: number
   readonly zones: number
   readonly nodes: number
-  /** Machines with an API server, a controller manager and a scheduler each; more than one have a load balancer before them. */
+  /**
+   * The number of machines that each run an API server, a controller manager and a scheduler. More than one get a load
+   * balancer.
+   */
   readonly controlPlanes: number
-  /** Members of the store: on each of those machines one, as kubeadm stacks them, or on the first of them. */
+  /** The number of etcd members. They are stacked as with kubeadm, one each on the first control plane machines. */
   readonly etcd: number
   /** With "external", each member has a machine of its own instead. */
   readonly etcdTopology?: "stacked" | "external"
   /**
-   * What runs the control plane: a kubelet, as static Pods ("pods"), or the host's init ("processes"), where there is no kubelet on that
-   * host, no Node object and no mirror Pod, as in recordings. A cluster without kubelets has it run by init in any case.
+   * How the control plane runs: as a kubelet's static Pods ("pods"), or under the host's init ("processes"). With
+   * "processes" the host has no kubelet, Node object or mirror Pods, as in recordings. A cluster without kubelets
+   * always uses init.
    */
   readonly controlPlane: "pods" | "processes"
   readonly seed: number
   readonly nodeSize: NodeSize
-  /** Parts of the control plane that are left out. */
+  /** The components that are left out. */
   readonly without: readonly Part[]
-  /** What containers' runtimes take for their work, where it is not as usual. */
+  /** Overrides of how long container runtime operations take. */
   readonly delays: RuntimeDelays
-  /** Whether controllers, scheduler and kubelets keep to their request budgets; without, a cluster works as fast as it can. */
+  /**
+   * Whether the controllers, the scheduler and the kubelets obey their client rate limits. Without them, a cluster
+   * works as fast as it can.
+   */
   readonly clientLimits: boolean
-  /** Where the machines run; the cloud if absent. Profile 1 is always on bare metal. Ask `hasCloud`. */
+  /** Where the machines run; the cloud if absent. Profile 1 is always on bare metal. Read it through `hasCloud`. */
   readonly provider?: "cloud" | "bare-metal"
   /** How many workers a cluster autoscaler may add. There is no autoscaler if this is absent or 0. */
   readonly autoscaledNodes?: number
-  /** The minor release that is installed, such as "1.35"; the simulated release if absent. Ask `releaseOf`. */
+  /**
+   * The minor release that is installed, such as "1.35"; the simulated release if absent. Read it through `releaseOf`.
+   */
   readonly version?: string
   /** "manual": the machines have their packages but form no cluster until the learner runs kubeadm. */
   readonly setup?: "automatic" | "manual"
@@ -51,7 +60,7 @@ export interface Topology {
   readonly images?: readonly DeclaredImage[]
 }
 
-/** Durations such as "500ms". A pull takes as long as its bytes need unless it is given here. */
+/** Durations such as "500ms". Unless `pull` is given, a pull's duration depends on the image's size. */
 export type RuntimeDelays = Partial<Readonly<Record<"sandbox" | "pull" | "start" | "stop", string>>>
 
 export interface NodeSize {
@@ -62,7 +71,7 @@ export interface NodeSize {
   readonly ephemeralStorage: string
 }
 
-/** Addons are what every cluster gets besides its control plane: the Pod network, kube-proxy, CoreDNS. */
+/** A component that can be left out. "addons" stands for the Pod network, kube-proxy and CoreDNS. */
 export type Part = "scheduler" | "controllers" | "kubelets" | "addons"
 
 export const defaultTopology: Topology = deepFreeze({
@@ -90,7 +99,7 @@ export const nodesMax = 5_000
 const autoscaledNodesMax = 50
 export const zonesMax = 26
 export const controlPlanesMax = 5
-/** As many addresses as a node's range of Pod addresses has. */
+/** Limited by the size of a node's Pod CIDR. */
 const podsMax = 250
 const runtimesMax = 50
 
@@ -108,10 +117,10 @@ const delay = scalar(
 )
 
 const partNames: readonly Part[] = ["scheduler", "controllers", "kubelets", "addons"]
-/** Parts that may be left out. */
+/** The components that may be left out. */
 export const parts: readonly string[] = partNames
 
-/** What a file says of a cluster: all of it may be left out. */
+/** The schema of a topology in a file. All fields are optional. */
 export const topologyShape = record(
   {
     zones: optional(whole(1, zonesMax)),
@@ -171,7 +180,7 @@ export const topologyShape = record(
   { one: ["nodes", "nodesPerZone"], none: true },
 )
 
-/** A topology in words that a person wrote, with defaults for what is left out; or why it can't be, naming the field. */
+/** Validates a user-written topology and fills in the defaults. An error names the invalid field. */
 export function readTopology(value: Json): Topology | { readonly error: string } {
   const [problem] = topologyShape.problems(value, "topology")
   if (problem) return { error: `${problem.path}: ${problem.message}` }

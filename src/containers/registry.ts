@@ -8,7 +8,7 @@ import type { DeclaredImage } from "./images/declared.ts"
 import type { StandInRule } from "./images/stand-in-ports.ts"
 import { parseReference } from "./images/reference.ts"
 
-/** What a node asks a registry: what a name means, then its layers. */
+/** A node's requests to a registry: an image's manifest, then its layers. */
 export type RegistryAsk =
   | { readonly type: "manifest"; readonly reference: string }
   | { readonly type: "layers"; readonly bytes: number }
@@ -26,7 +26,7 @@ export type RegistryAnswer =
 
 interface RegistryState {
   readonly net: Sockets
-  /** Transfers under way. */
+  /** Transfers in progress. */
   readonly sending: Table<number, Handle>
   next: number
   readonly declared: readonly DeclaredImage[]
@@ -34,7 +34,7 @@ interface RegistryState {
   withheld: readonly string[]
 }
 
-/** Somebody deletes images, as they are called, or uploads them again. */
+/** Deletes the named images from the registry, or restores them. */
 interface Withhold extends Body {
   readonly type: "registry/withhold" | "registry/restore"
   readonly images: readonly string[]
@@ -47,11 +47,14 @@ interface Sent extends Body {
 
 export const registryPort = 443
 
-/** 100 MB a second to each node, and a tenth of a second for the many small answers that a pull is made of. */
+/** 100 MB/s per node, plus 100 ms for the many small requests that make up a pull. */
 const bytesPerMicro = 100
 const overhead = millis(100)
 
-/** Every registry of the internet in one: it knows the images that are described, and stands in for the others. */
+/**
+ * One process that simulates every public registry. It serves the images in the catalogue, and stand-ins for the
+ * others.
+ */
 export const registry: Program<RegistryState> = {
   name: "registry",
   start(context, config) {
@@ -73,7 +76,7 @@ function withhold(state: RegistryState, { type, images }: Withhold): void {
   state.withheld = Object.freeze(type === "registry/withhold" ? [...others, ...names] : others)
 }
 
-/** "docker.io/library/nginx:latest" of "nginx". */
+/** Expands "nginx" to "docker.io/library/nginx:latest". */
 function fullName(text: string): string {
   const reference = parseReference(text)
   return "error" in reference ? text : reference.full

@@ -25,7 +25,7 @@ const optionalUsages = ["digital signature", "key encipherment"]
 
 /** `--cluster-signing-duration` */
 const durationSecondsMax = 365 * 24 * 3_600
-/** Certificates are valid a little early, in case clocks differ. */
+/** Certificates are backdated slightly, to allow for clock skew. */
 const backdate = minutes(5)
 const serialBytes = 16
 

@@ -34,10 +34,10 @@ import { hearRotation, rotationTag, rotationTurn, scheduleRotation } from "./cer
 import { onEvictionBody, startEvictionManager } from "./eviction/eviction-manager.ts"
 import { exitWithoutRuntime, startService } from "./service.ts"
 
-/** From the start of the process until it first talks to anybody: reading its configuration. */
+/** The time from process start to the first request, spent reading the configuration. */
 const startupMicros = millis(100)
 
-/** kubelet's client: 50 requests a second, 100 at once. Events have a budget of their own. */
+/** The kubelet's client: 50 QPS with a burst of 100. Events have a separate rate limit. */
 const askerOf = (name: string): Asker =>
   asker({
     name: "kubelet",
@@ -47,15 +47,15 @@ const askerOf = (name: string): Asker =>
   })
 
 /**
- * The agent of a node: it registers the Node, renews its Lease every 10 s, and reports its status when that changes and every five
- * minutes; and it runs the Pods that are bound to its node. Woken by its own timers, by changes of its own Node and its Pods, and by
- * its containers' processes; by nothing else.
+ * The node agent. It registers the Node, renews its Lease every 10 s, reports its status on change and every five
+ * minutes, and runs the Pods bound to its node. It is woken only by its own timers, by changes to its Node and its
+ * Pods, and by its containers' processes.
  */
 export const kubelet: Program<KubeletState> = {
   name: "kubelet",
   start(context, machine) {
     const config = startService(context, machine as unknown as KubeletConfig)
-    // It has exited, and its state is never used.
+    // The process has exited, so this state is never used.
     if (!config) return {} as KubeletState
     const version = formatRelease(installedPackage(context.disk, "kubelet").release)
     log(context, "I", `server.go:467] "Kubelet version" kubeletVersion="${version}"`)
@@ -133,7 +133,7 @@ function onTimer(state: KubeletState, context: Context, body: Body): void {
   }
 }
 
-/** The runtime is there. */
+/** Starts the kubelet's loops once the runtime has responded. */
 function begin(state: KubeletState, context: Context): void {
   context.cancel("kubelet/begin")
   follow(context, state.net, state.client, state.nodes)
@@ -154,7 +154,7 @@ function onHeard(state: KubeletState, context: Context, heard: Heard): void {
     const changes = hearInformer(context, state.net, state.client, state.nodes, heard)
     if (changes.length > 0) nodeChanged(state, context)
     retryMounts(state, context)
-    // The server shows static Pods of nodes that it knows.
+    // Mirror Pods can only be created once the Node exists.
     if (changes.some(({ before }) => !before)) settleMirrors(state, context)
   } else if (concerns(state.services, heard)) hearInformer(context, state.net, state.client, state.services, heard)
   else if (isRecorderTag(heard.tag)) hearRecorder(context, state.net, state.client, state.events, heard)

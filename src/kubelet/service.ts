@@ -1,4 +1,4 @@
-// The kubelet as a systemd service: how it is started, and what the journal says when that fails.
+// The kubelet as a systemd service: how it starts, and the journal lines for startup failures.
 import { instantAt, type Instant } from "../base/instant.ts"
 import { commandFailed } from "../config/klog.ts"
 import { runtimeAt } from "../config/runtimes.ts"

@@ -8,14 +8,18 @@ import type { NetError } from "./sockets.ts"
 import { wayOf, type Way } from "./ways.ts"
 
 /**
- * A short conversation over TCP as one message: opening, one request, and, as another message, its answer. Three trips pass before the request is
- * there, one for the answer. It comes to whoever listens on the port as a {@link LocalAsk} does, and is answered by {@link answerExchange}.
+ * A short TCP exchange, with the handshake and the request modelled as one message and the response as another. The
+ * request takes three one-way trips, and the response one. It reaches the port's listener like a {@link LocalRequest},
+ * and the listener replies with {@link respondToExchange}.
  */
 export interface Exchange extends LocalAsk {
   readonly passage: Passage
 }
 
-/** What its sender hears where nobody answered. Silence is no answer: whoever asks sets a time of its own. */
+/**
+ * Sent to the client when an exchange is refused, reset or unreachable. A dropped exchange produces nothing, so the
+ * client needs its own timeout.
+ */
 export interface ExchangeFailed extends Body {
   readonly type: "exchange/failed"
   readonly tag: string
@@ -23,16 +27,16 @@ export interface ExchangeFailed extends Body {
   readonly passed?: Passed
 }
 
-/** How an ask came to who answered it; part of every answer. The chains are there where it was traced. */
+/** The path that a request took, included in every response. `steps` is present only for traced requests. */
 export interface Passed extends Pick<Passage, "to" | "client" | "flow" | "via" | "steps"> {
-  /** The process that answered, of the life that it had; undefined where a host answered for nobody. */
+  /** The responding process and its incarnation. Undefined if the host's network stack responded. */
   readonly server?: { readonly actor: ActorId; readonly incarnation: number }
 }
 
-/** The way of a connection that somebody has answered on, and that stays open. */
+/** The path of an established connection that is kept open. */
 export type Connected = Passed & Required<Pick<Passed, "server">>
 
-/** Whoever asked opens again: the network had dropped the opening. To be given to {@link openAgain}. */
+/** Tells the client to retransmit a dropped SYN. Pass it to {@link retryOpen}. */
 export interface OpenAgain extends Body {
   readonly type: "exchange/again"
   readonly ask: Body & { readonly tag: string }
@@ -43,23 +47,23 @@ export interface OpenAgain extends Body {
   readonly traced: boolean
   /** Set if a NetworkPolicy dropped the last attempt. It is for explanations: a real client only sees a timeout. */
   readonly dropped?: { readonly at: Micros; readonly by: PolicyDrop }
-  /** The way of the last attempt, if it left this host. Connection tracking keeps its endpoint. */
+  /** The route of the last attempt, if it left this host. Connection tracking keeps its endpoint. */
   readonly way?: Way
 }
 
 export const isExchange = (body: Body): body is Exchange => "passage" in body && "binding" in body
 
-/** TCP's wait for the answer to an opening, which doubles; and for the answer to what was sent. */
+/** TCP's initial retransmission timeouts for a SYN and for data. They double with each retry. */
 const synFirst = seconds(1)
 const dataFirst = millis(200)
-/** Linux tries an opening six times more. */
+/** Linux retries a SYN six times. */
 const triesMax = 6
-/** After so long without an answer from an attached neighbour Linux tells that there is no route. */
+/** Linux reports "no route to host" after this long without a reply from an on-link neighbour. */
 const unreachableMicros = seconds(3)
 
 /**
- * Asks whoever listens on a port of an address, through this host's rules and routes. `source` is the asker's own address: its Pod's, or its
- * host's. The answer, whatever the other side sends, or {@link ExchangeFailed} comes to this process with the ask's tag. Gives the way it went.
+ * Sends a request to an address and port, through this host's rules and routes, and returns the route taken. `source`
+ * is the client's Pod or host address. The response, or an {@link ExchangeFailed}, arrives with the request's tag.
  */
 export function exchange(
   context: Context,
@@ -72,8 +76,9 @@ export function exchange(
 }
 
 /**
- * Asks along a connection that stays open: it keeps the target that the rules chose when it was opened, whatever they say by now. One trip
- * passes before the request is there. Where its server has ended since, the answer is a reset; what a partition drops is not sent again.
+ * Sends a request on an open connection, in one one-way trip. It keeps the target chosen when the connection was
+ * opened, even if the rules have changed. If the server has exited, the client gets a reset. A request dropped by a
+ * partition is not retransmitted.
  */
 export function exchangeAlong(
   context: Context,
@@ -94,7 +99,7 @@ export function exchangeAlong(
 
 const bindingOf = ({ protocol, address, port }: Endpoint): string => `${protocol}/${address}:${port}`
 
-/** Opens once more, as TCP does. */
+/** Retransmits the SYN. */
 export const openAgain = (context: Context, again: OpenAgain): Way => open(context, again)
 
 function open(context: Context, { source, to, ask, flow, tries, traced, way: tracked }: Omit<OpenAgain, "type">): Way {
@@ -160,7 +165,7 @@ const stepOf = ({ host, now }: Context, to: Endpoint, chains: readonly string[])
   chains,
 })
 
-/** Answers what came over the network. */
+/** Sends the response to an exchange. */
 export function answerExchange(
   context: Context,
   { from, passage }: Pick<Exchange, "from" | "passage">,
@@ -184,7 +189,7 @@ const passedOf = ({ to, client, flow, via, steps }: Passage): Passed => ({
   ...(steps ? { steps } : {}),
 })
 
-/** The other side is gone while it was being asked. */
+/** Resets an exchange whose server has exited. */
 export const resetExchange = (
   stack: Context,
   { from, passage, tag }: Pick<Exchange, "from" | "passage" | "tag">,
@@ -204,7 +209,7 @@ export const resetExchange = (
     dataFirst,
   )
 
-/** What came to a host and nobody there has claimed: it is passed on by rules and routes, refused, or lost. */
+/** Handles an exchange that no local process listens for. It is forwarded by rules and routes, refused or dropped. */
 export function passOn(stack: Context, asked: Exchange): void {
   const { passage, from, tag } = asked
   if (passage.established) return resetExchange(stack, asked)
@@ -235,7 +240,7 @@ export function passOn(stack: Context, asked: Exchange): void {
   sendTo(stack, onward.host, passed, 3, synFirst, redirected(passage, onward.passage))
 }
 
-/** Nobody takes connections on that port. */
+/** Replies with "connection refused". */
 export const refuseExchange = (
   stack: Context,
   { from, tag, passage }: Pick<Exchange, "from" | "tag" | "passage">,

@@ -1,10 +1,10 @@
 import { parseAddress } from "../base/cidr.ts"
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
 
-/** The Service of a cluster's DNS, and the domain that it answers for: the kubelets' --cluster-dns and --cluster-domain. */
+/** The cluster DNS Service's address and domain: the kubelet's --cluster-dns and --cluster-domain. */
 export const clusterDns = Object.freeze({ address: "10.96.0.10", domain: "cluster.local" })
 
-/** What /etc/resolv.conf says (resolv.conf(5)). */
+/** The contents of /etc/resolv.conf (resolv.conf(5)). */
 export interface ResolverConfig {
   readonly servers: readonly string[]
   readonly search: readonly string[]
@@ -12,7 +12,7 @@ export interface ResolverConfig {
   readonly ndots: number
 }
 
-/** Linux asks each server twice, and waits five seconds for each answer. */
+/** Linux queries each server twice, with a five-second timeout. */
 export const attempts = 2
 export const patienceSeconds = 5
 const serversMax = 3
@@ -30,7 +30,7 @@ export function parseResolvConf(text: string): ResolverConfig {
   }
 }
 
-/** The names that are asked for one after the other, until one is there. Of an address its own name is asked for. */
+/** The names to query in order until one resolves. An IPv4 address gives its reverse-lookup name. */
 export function candidatesOf(name: string, { search, ndots }: ResolverConfig): readonly string[] {
   if (parseAddress(name)?.family === 4) return [`${name.split(".").toReversed().join(".")}.in-addr.arpa`]
   if (name.endsWith(".")) return [name.slice(0, -1)]
@@ -38,7 +38,7 @@ export function candidatesOf(name: string, { search, ndots }: ResolverConfig): r
   return name.split(".").length - 1 >= ndots ? [name, ...searched] : [...searched, name]
 }
 
-/** The address that /etc/hosts gives a name. */
+/** Looks up a name's IPv4 address in /etc/hosts. */
 export function inHosts(text: string, name: string): string | undefined {
   for (const line of text.split("\n")) {
     const [address, ...names] = line.replace(/#.*/, "").trim().split(/\s+/)
@@ -50,23 +50,23 @@ export function inHosts(text: string, name: string): string | undefined {
 /** The cluster has no IPv6 addresses, so AAAA finds none. */
 export type RecordType = "A" | "AAAA" | "CNAME" | "SRV"
 
-/** A question, as the payload of a datagram. */
+/** A DNS query, sent as a datagram's payload. */
 export interface Question extends JsonObject {
   readonly id: number
   readonly name: string
   readonly type: RecordType | "PTR" | "HINFO"
-  /** How many servers have forwarded it. Real queries do not say; this only ends forwarding loops. */
+  /** How many servers have forwarded it. Real queries have no such field; it only ends forwarding loops. */
   readonly hops?: number
 }
 
-/** Its answer. An empty one of a name that is there is NOERROR, too. */
+/** A DNS response. An existing name with no matching records is also NOERROR. */
 export interface Answer extends JsonObject {
   readonly id: number
   readonly name: string
   readonly code: "NOERROR" | "NXDOMAIN" | "SERVFAIL" | "REFUSED"
   /** Seconds. */
   readonly ttl: number
-  /** The names that it leads to, one behind the other: another one that it stands for (CNAME), or whose address it is (PTR). */
+  /** The target names in order, of CNAME or PTR records. */
   readonly leads?: readonly string[]
   readonly addresses: readonly string[]
   /** SRV records, each as "PRIORITY WEIGHT PORT TARGET" without the final dot. */

@@ -6,32 +6,32 @@ import { hostAt } from "./places.ts"
 import { policyDropOf } from "./policy-filter.ts"
 import type { PolicyDrop } from "./policy-rules.ts"
 
-/** Where the first packet of a flow goes from here, and as what. */
+/** The result of routing the first packet of a flow on this host. */
 export type Way =
   | {
       readonly type: "to"
       /** The next host, which may be this one. */
       readonly host: HostId
-      /** For whom it is now. */
+      /** The destination after NAT. */
       readonly to: Endpoint
-      /** Whom the next host sees as its source. */
+      /** The source address that the next host sees. */
       readonly source: string
-      /** Whether answers must come back through here. */
+      /** Whether the source was rewritten, so that replies must return through this host. */
       readonly masqueraded: boolean
-      /** The chains of rules that it went through, for whoever looks. */
+      /** The netfilter chains traversed, for request tracing. */
       readonly chains: readonly string[]
     }
-  /** A rule rejects it: its sender hears "connection refused" at once. */
+  /** A rule rejects it. The sender gets "connection refused" immediately. */
   | { readonly type: "rejected"; readonly chains: readonly string[] }
-  /** Its block is attached to this host, and nobody has the address: "no route to host", when nobody has answered for three seconds. */
+  /** The CIDR is on-link, but the address is unused. The sender gets "no route to host" after three seconds. */
   | { readonly type: "unreachable"; readonly chains: readonly string[] }
-  /** It leaves, or a rule drops it, and nobody ever answers. */
+  /** It has no next hop, or a rule drops it. The sender gets no reply. */
   | { readonly type: "lost"; readonly chains: readonly string[]; readonly drop?: PolicyDrop }
 
 /**
- * Takes the first packet of a flow through this host: the rules of the nat table, those of the filter table, the routing table, as netfilter
- * orders them; the host remembers the flow. `passing`: it comes from another host; a packet from a sandbox's address comes in the same way, others
- * are sent by the host itself.
+ * Routes the first packet of a flow through this host's nat table, filter table and routing table, in netfilter's
+ * order, and tracks the flow. `passing` means that it comes from another host. Packets from a Pod sandbox enter the
+ * same way; all others originate on the host.
  */
 export function wayOf(
   context: Context,
@@ -53,7 +53,7 @@ export function wayOf(
   const nat = walk(network.tables.nat, arrives ? "PREROUTING" : "OUTPUT", packet, around)
   const target: Endpoint = nat.to ? { protocol: to.protocol, ...nat.to } : (mapped ?? to)
   const route = target.address === own ? undefined : routeFor(network.routes, target.address)
-  // A sandbox is reached through the route of its block; a host that nobody has given routes to has none to lose.
+  // A sandbox is reached through the route for its CIDR. On a host with no routes at all, it is always reachable.
   const isOwn =
     target.address === own ||
     (network.interfaces.has(target.address) && (route ? route.via === undefined : network.routes.size === 0))
@@ -68,7 +68,7 @@ export function wayOf(
   const host = isOwn ? context.host : hostAt(context, route?.via ?? target.address)
   const leaving = walk(network.tables.nat, "POSTROUTING", after, around, nat.marked)
   const seen = leaving.masquerade ? own : source
-  // Of what passes only that is remembered whose answers come back through here.
+  // Track a forwarded flow only if its replies must return through this host.
   if (to.protocol !== "icmp" && (!passing || target !== to || seen !== source))
     track(network.tracked, flow, {
       protocol: to.protocol,
@@ -90,7 +90,10 @@ export function wayOf(
   }
 }
 
-/** Whether this host's filter lets a packet of an open flow on that leaves its process or comes to it. Rules of nat are asked about first packets alone. */
+/**
+ * Whether this host's filter table accepts an outgoing or incoming packet of an open flow. The nat table applies only
+ * to first packets.
+ */
 export function letsOn(context: Context, leaves: boolean, from: Place, to: Place): boolean {
   const network = networkOf(context)
   if (!network.guarded || isLoopback(to.address) || isLoopback(from.address)) return true

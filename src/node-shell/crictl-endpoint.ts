@@ -1,4 +1,4 @@
-// Which runtime crictl talks to. It has its own setting, and does not look at the kubelet's.
+// Selects the runtime that crictl connects to. crictl has its own setting and ignores the kubelet's.
 import { textAt } from "../base/json-path.ts"
 import { isObject } from "../base/json.ts"
 import { readDocuments } from "../api/yaml.ts"

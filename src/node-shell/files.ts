@@ -16,7 +16,7 @@ import { withPodLogs } from "./pod-logs.ts"
 
 const podsFolder = "/var/lib/kubelet/pods"
 
-/** The files of a node, as root sees them from a folder: its disk, with the Pods' volumes and what their containers have written. */
+/** The node's file system as root sees it from `directory`, including Pod volumes and container logs. */
 export function nodeFiles(context: Context, directory: string): FileSystem {
   const { disk } = context
   const volumes = [...disk.entries(`${podsFolder}/`, `${podsFolder}0`)].flatMap(([path, entry]): readonly Mount[] =>
@@ -44,7 +44,7 @@ export function nodeFiles(context: Context, directory: string): FileSystem {
   }
 }
 
-/** The kubelet learns of changes in the folders of its manifests and of the CNI configuration, as inotify tells it. */
+/** Notifies the kubelet of a change in its manifest directory or the CNI configuration directory, as inotify would. */
 function tellOf(context: Context, file: string): void {
   const isWithin = (path: string, directory: string): boolean => `${path}/`.startsWith(`${directory}/`)
   const manifests = watchedFolder(context.disk)

@@ -1,4 +1,5 @@
-// What programs on a node (kubeadm, apt-get) ask of their own machine. A program is a flow, so each operation is an ask.
+// Operations that programs on a node (kubeadm, apt-get) perform on their own machine. A program is a flow, so it yields
+// each operation as a request.
 import { assert } from "../base/assert.ts"
 import type { Micros } from "../base/time.ts"
 import {
@@ -65,7 +66,7 @@ const operations = {
   makePrivate: (context: Context, path: string): void => void nodeFiles(context, "/").permissions?.setMode(path, 0o600),
   /** Makes everything written so far survive a power failure. */
   syncDisk: ({ disk }: Context): void => disk.sync({ type: "node-shell/synced" }),
-  /** For how long a process of that name has run; null if none runs. */
+  /** How long a process of that name has been running; null if there is none. */
   uptimeOf({ processes, now }: Context, name: string): Micros | null {
     const process = processes.find((each) => each.name === name && each.condition === "running")
     return process ? ((now - process.since) as Micros) : null
@@ -74,7 +75,7 @@ const operations = {
     context.send(actorId(context.host, 0), 0, (context.now + 1) as Micros, { type: `process/${verb}`, process } as Body)
   },
   reloadUnits: (context: Context): void => daemonReload(context),
-  /** The machine's hardware, as its kubelet finds it. */
+  /** The machine's hardware, as its kubelet detects it. */
   size({ machines, host }: Context): KubeletConfig["size"] {
     const kubelet = machines[host - 1]?.spec.units.find(({ name }) => name === "kubelet")
     assert(kubelet, "only a node has kubeadm")
@@ -84,7 +85,7 @@ const operations = {
     runtimeNames.filter((name) => unitCondition(context, runtimes[name].units[0]) === "running"),
   useEndpoint: ({ disk }: Context, endpoint: string): void => disk.write(endpointKey, endpoint),
   endpointInUse,
-  /** Null if the runtime answers. */
+  /** Null if the runtime responds. */
   runtimeError: (context: Context): string | null => connectionError(context, endpointInUse(context)) ?? null,
   hasImage: (context: Context, image: string): boolean =>
     imageIn(context.disk, image, runtimeInUse(context)) !== undefined,

@@ -4,7 +4,7 @@ import { actorId, slotOf, type Context, type ProcessFacts } from "../sim/types.t
 import { commandLine } from "../config/systemd.ts"
 import { exitErrorKey, type ExitError } from "../containers/programs/startup.ts"
 
-/** What init keeps running, as its unit files say it. */
+/** The fields of a systemd unit file. */
 interface UnitFile {
   readonly description: string
   readonly docs: string
@@ -43,7 +43,7 @@ const unitFiles: Readonly<Record<string, UnitFile>> = {
   },
 }
 
-/** That of a unit which runs one program of that name, and nothing else is known of. */
+/** The default unit file for a service that only runs the program of the same name. */
 const plainUnit = (name: string): UnitFile => ({
   description: name,
   docs: "https://github.com/kubernetes/kubernetes",
@@ -53,10 +53,10 @@ const plainUnit = (name: string): UnitFile => ({
 export const unitFileOf = (name: string): UnitFile =>
   (Object.hasOwn(unitFiles, name) ? unitFiles[name] : undefined) ?? plainUnit(name)
 
-/** Whether it is there for the machine's owner: this console, and whoever set the cluster up. */
+/** Whether a process is hidden from listings: this console, and the agents that set up the cluster and scenarios. */
 const isAside = ({ name }: ProcessFacts): boolean => ["node-shell", "scenario-agent", "kubeadm"].includes(name)
 
-/** The units of the machine's init, including those that were installed and never started. */
+/** The machine's systemd units, including those that are installed but were never started. */
 export function unitsOf({ processes, machines, host, disk }: Context): readonly ProcessFacts[] {
   const packaged = (machines[host - 1]?.spec.units ?? []).filter(({ installedIf }) => installedIf !== undefined)
   const absent = packaged.filter(({ installedIf = "" }) => disk.read(installedIf) === undefined)
@@ -76,11 +76,11 @@ export function unitsOf({ processes, machines, host, disk }: Context): readonly 
   return [...started, ...unstarted].filter(({ name }) => !absent.some((unit) => unit.name === name))
 }
 
-/** What runs, this console aside. */
+/** The running processes, except hidden ones. */
 export const runningOn = ({ processes }: Pick<Context, "processes">): readonly ProcessFacts[] =>
   processes.filter((process) => process.condition !== "ended" && !isAside(process))
 
-/** A unit that is started again gets a new one. */
+/** A restarted unit gets a new PID. */
 export const pidOf = ({ id, life }: Pick<ProcessFacts, "id" | "life">): number =>
   600 + slotOf(id) + (life - 1) * 2 ** 16
 
@@ -88,7 +88,7 @@ export const pidOf = ({ id, life }: Pick<ProcessFacts, "id" | "life">): number =
 export const exitErrorOf = ({ disk }: Context, { name, condition }: ProcessFacts): ExitError | undefined =>
   condition === "ended" ? (disk.read(exitErrorKey(name)) as ExitError | undefined) : undefined
 
-/** The words that a process was started with. */
+/** A process's command line. */
 export function commandOf({ name, config, parent }: ProcessFacts, context: Context): string {
   const fromUnit = parent === undefined && !context.firstRelease ? commandLine(context, name) : undefined
   if (fromUnit?.ok) return fromUnit.value.join(" ")

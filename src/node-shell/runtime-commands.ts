@@ -41,7 +41,7 @@ export function isUninstalled(command: string, { disk, firstRelease }: Context):
   return command === "containerd" && !firstRelease && !disk.read(runtimePackageKey("containerd.io"))
 }
 
-/** Shows only what Docker Engine has, whichever runtime the kubelet uses. */
+/** Lists only Docker Engine's own containers and images, whichever runtime the kubelet uses. */
 export const docker: TerminalCommand = ([verb = "", ...args], { context }) => {
   if (isUninstalled("docker", context))
     return done(commandNotFound, "", "bash: docker: not on this machine: Docker Engine is not installed, see crictl\n")
@@ -156,7 +156,7 @@ const configPaths: ReadonlyMap<string, string> = new Map([
   ["docker", "/etc/docker/daemon.json"],
 ])
 
-/** A note for whoever starts a runtime with settings that it does not read; "" if there are none. */
+/** A note to print when a runtime is started with settings that it ignores; "" if there are none. */
 export function ignoredSettingsNote({ disk }: Context, unit: string): string {
   const path = configPaths.get(unit)
   const text = path === undefined ? undefined : disk.read(path)

@@ -36,23 +36,30 @@ import { isSet } from "./setting.ts"
 import { gradeTasks, gradingTime } from "./tasks.ts"
 import { byHandPrefix, persist, recover, reinject, type Reinject } from "./trouble.ts"
 
-/** How often it looks at the stage. */
+/** The interval between evaluations of goals and conditions. */
 const period = 100_000 as Micros
-/** So long it waits for what was applied, and for the first answers of traffic: then the play begins with what there is. */
+/**
+ * Timeouts for the applied workloads to become ready, and for the first traffic responses. After them the run starts
+ * anyway.
+ */
 const workloadsMax = seconds(60)
 const trafficMax = seconds(15)
-/** From the last ready Pod to its rules on every node. kube-proxy writes them at most once a second. */
+/** The delay from the last ready Pod to its rules on every node. kube-proxy writes them at most once a second. */
 const rulesDelay = millis(1_500)
 /** How long a run collects requests before an `Always` or `Never` goal judges them. */
 const trafficWarmUp = seconds(2)
 const openingMax = seconds(120)
-/** So long it watches what comes of a cue: a cluster needs most of that to notice a silent node. The end of a short fault is watched, too. */
+/**
+ * How long a step's effects are observed: a cluster needs most of this to detect an unresponsive node. The end of a
+ * short fault is observed too.
+ */
 const aftermath = seconds(60)
 const shortMax = seconds(300)
 
 /**
- * Who directs a play: somebody on the laptop who sees the whole stage, does what the script says when its time comes, and judges what becomes
- * of it. Its memory is part of the world, so a play can be wound back and forked like all else. It costs nothing until a play begins.
+ * The scenario runner: a process on the laptop that reads the whole cluster, executes a scenario's timeline and
+ * evaluates its goals. Its state is part of the world, so a run can be rewound and forked. It costs nothing until a
+ * scenario starts.
  */
 export function director(sightFrom: (context: Context) => Sight): Program {
   const handFor = (context: Context, performance: Performance): Hand | undefined => {
@@ -169,24 +176,24 @@ function update({ performance, context }: Hand, script: JsonObject): void {
   arm(context)
 }
 
-/** From the next instant on, for all. */
+/** Reseeds the randomness of all actors, from the next instant on. */
 function reseed(at: Hand, seed: number): void {
   const chance: ChanceInput = { type: "chance/seed", seed }
   act(at, { to: 0 as ActorId, body: chance })
 }
 
-/** What an instructor does by hand becomes part of the script, as if it had stood there: so it can be saved and played again. */
+/** Appends an instructor's manual fault to the script's timeline, so that it can be saved and run again. */
 function byHand({ performance, context }: Hand, fault: JsonObject): void {
   const timeline = (performance.script["timeline"] ?? []) as readonly JsonObject[]
   const name = `${byHandPrefix}${timeline.length + 1}`
-  const at = `${Math.floor((context.now - (performance.startedAt ?? context.now)) / 1_000)}ms`
-  const script = deepFreeze({ ...performance.script, timeline: [...timeline, { name, at, fault }] })
+  const offset = `${Math.floor((context.now - (performance.startedAt ?? context.now)) / 1_000)}ms`
+  const script = deepFreeze({ ...performance.script, timeline: [...timeline, { name, at: offset, fault }] })
   if (!("play" in readPlay(script))) return
   performance.script = script
   if (context.armed("turn") === undefined) context.round("turn", plus(context.now, 1 as Micros), { type: "play/turn" })
 }
 
-/** Nobody plays any more: what the play has done to machines and links is over, and its traffic stops. */
+/** Ends the run: undoes its faults and stops its traffic. */
 function end(at: Hand): void {
   const { performance, play, context } = at
   for (const { name } of play.cues) recover(at, name)
@@ -197,7 +204,7 @@ function end(at: Hand): void {
   performance.endedAt = context.now
 }
 
-/** The names of all users of a play, those who come later included. */
+/** The names of all traffic flows in a scenario, including those that timeline steps start. */
 const usersOf = ({ traffic, cues }: Hand["play"]): readonly string[] => [
   ...new Set([
     ...traffic.map(({ name }) => name),
@@ -205,7 +212,7 @@ const usersOf = ({ traffic, cues }: Hand["play"]): readonly string[] => [
   ]),
 ]
 
-/** Sets the stage, a step at a time; then the clock begins. */
+/** Advances the setup by one phase at a time, then starts the clock. */
 function set(at: Hand): void {
   const { performance, play, context } = at
   const next = (stage: Performance["act"]): void => {
@@ -236,7 +243,7 @@ function set(at: Hand): void {
   arm(context)
 }
 
-/** The curtain rises: what is left to chance is drawn, and the clock begins. */
+/** Picks the random parameters and starts the scenario's clock. */
 function raise(at: Hand): void {
   const { performance, play, context, scene } = at
   performance.before = performance.traffic
@@ -257,7 +264,10 @@ function raise(at: Hand): void {
   arm(context)
 }
 
-/** A condition that never becomes true must not keep the learner out, nor a pause that stops the clock before it does. */
+/**
+ * Whether the scenario can be shown to the learner. It also opens after a timeout or at a pause, because `openWhen`
+ * might otherwise never hold.
+ */
 function isOpened(at: Hand): boolean {
   const { performance, play, context } = at
   const isLate = context.now >= plus(performance.startedAt ?? context.now, openingMax)
@@ -273,7 +283,7 @@ function turn(at: Hand): void {
   expireSamples(context, performance)
   for (const cue of dueCues(at)) fire(at, cue)
   const lasts = persist(at)
-  // Faults go on when the play is over, until their time is.
+  // Faults outlast the run until their duration is over.
   if (performance.act !== "playing") return lasts ? arm(context) : undefined
   if (play.taskList) return turnWithTasks(at, play.taskList, lasts)
   if (performance.isOpening && isOpened(at)) performance.isOpening = false
@@ -284,7 +294,7 @@ function turn(at: Hand): void {
   if (performance.endedAt === undefined || lasts) arm(context)
 }
 
-/** Once the timeline has nothing left to do, the next turn is at the time of grading, or after an input. */
+/** Once the timeline is finished, the next tick is at the time of grading, or after an input. */
 function turnWithTasks(at: Hand, list: TaskList, hasFaults: boolean): void {
   const { performance, play, context } = at
   gradeTasks(at, list)
@@ -325,8 +335,8 @@ function judge(at: Hand): void {
 }
 
 /**
- * Whether nothing is left that could decide anything: all that was to come true is decided, and the timeline is at its end. As long as other
- * goals could still turn the verdict, what was done to the cluster is given its time to show.
+ * Whether the run can end: every goal that is `Eventually` or has a deadline is decided, and the timeline is finished.
+ * While other goals could still change the verdict, steps that affect the cluster get time to take effect.
  */
 function isOver(at: Hand): boolean {
   const { performance, play, context } = at
@@ -346,8 +356,8 @@ function isOver(at: Hand): boolean {
   return isTimelineOver && !play.goals.some((goal) => !isDecided(stateOf(goal)) && isPending(evaluate(at, goal.expect)))
 }
 
-const shownBy = ({ at, recoversAt, recoveredAt }: CueState): Micros =>
-  plus(recoveredAt ?? (recoversAt !== undefined && recoversAt - at <= shortMax ? recoversAt : at), aftermath)
+const shownBy = ({ at: ranAt, recoversAt, recoveredAt }: CueState): Micros =>
+  plus(recoveredAt ?? (recoversAt !== undefined && recoversAt - ranAt <= shortMax ? recoversAt : ranAt), aftermath)
 
 function finish(at: Hand, verdict: "Passed" | "Failed"): void {
   const { performance, play, context } = at
@@ -364,7 +374,7 @@ function finish(at: Hand, verdict: "Passed" | "Failed"): void {
   close(at, verdict === "Passed" && !failed ? "passed" : "failed", failed?.name ?? "")
 }
 
-/** A line that the play had entered is over. */
+/** Handles the end of a command that the scenario started. */
 function ended(at: Hand, { run, exit, errors }: LineEnded): void {
   const { performance, play } = at
   const step = stepOf(at, run)

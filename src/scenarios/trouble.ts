@@ -13,10 +13,10 @@ import { warnOfStep } from "./warnings.ts"
 
 const none = Object.freeze([])
 
-/** Names of cues that somebody has added by hand begin so. */
+/** The name prefix of steps that were added by hand. */
 export const byHandPrefix = "by-hand-"
 
-/** A cue that has come; `line`: what it enters. */
+/** The initial state of a step that has just run. `line` is its command. */
 export const came = (at: Micros, line = ""): CueState =>
   Object.freeze({
     at,
@@ -30,7 +30,7 @@ export const came = (at: Micros, line = ""): CueState =>
     problem: "",
   })
 
-/** Told to the director when a fault is over by its time. */
+/** The timer message that ends a fault when its duration is over. */
 interface Over {
   readonly type: "play/recover"
   readonly cue: string
@@ -43,7 +43,7 @@ export interface Reinject {
   readonly hosts: readonly HostId[]
 }
 
-/** A fault begins. */
+/** Begins a fault: resolves its target and injects it. */
 export function begin(at: Hand, name: string, wanted: FaultAct): void {
   const { performance, context } = at
   const recoversAt = wanted.duration === undefined ? undefined : plus(context.now, wanted.duration)
@@ -74,7 +74,10 @@ export function begin(at: Hand, name: string, wanted: FaultAct): void {
   if (recoversAt !== undefined) context.round(`recover/${name}`, recoversAt, over)
 }
 
-/** A fault that misses proves nothing: the play can't go on. But who reaches by hand for what is not there is told so, and goes on. */
+/**
+ * Handles a fault that cannot be injected. The run would prove nothing, so it ends as broken. A manual or repeated
+ * fault only records the problem.
+ */
 function miss(at: Hand, name: string, problem: string): void {
   at.performance.cues.set(name, Object.freeze({ ...came(at.context.now), problem }))
   const isRepetition = (at.performance.repeats.get(name)?.runs ?? 1) > 1
@@ -87,7 +90,7 @@ function inject(at: Hand, stage: Stage, fault: MachineFault, settings: unknown):
     for (const { spec } of stage.machines) callAgent(at.context, spec.name, `${stage.id}/${spec.name}`, fault.task)
 }
 
-/** What a fault hits, or why it cannot act. */
+/** A fault's resolved targets, or the reason why it cannot act. */
 type Choice = Pick<CueState, "hosts" | "machines" | "names"> | string
 
 function chooseMachines(at: Hand, name: string, { kind, target }: FaultAct, fault: MachineFault): Choice {
@@ -150,7 +153,7 @@ interface Lasting {
   readonly state: CueState
 }
 
-/** The faults that have hit something and are not over. */
+/** The faults that were injected and have not ended. */
 function lasting({ play, performance }: Hand): readonly Lasting[] {
   const found: Lasting[] = []
   for (const { name, act: wanted } of play.cues) {
@@ -161,7 +164,10 @@ function lasting({ play, performance }: Hand): readonly Lasting[] {
   return found
 }
 
-/** The fault of a cue is over, by its time or by somebody's hand. What another fault holds down in the same way stays down until that one ends. */
+/**
+ * Ends a step's fault, when its duration is over or on request. An effect that another active fault shares stays until
+ * that fault ends.
+ */
 export function recover(at: Hand, name: string, endedByUser = false): void {
   const all = lasting(at)
   const own = all.find((each) => each.name === name)
@@ -209,7 +215,7 @@ export function reinject(at: Hand, { cue, hosts }: Reinject): void {
   inject(at, stageOf(at, cue, { ...own.state, hosts: stillHit }), fault, own.wanted.settings)
 }
 
-/** What ends a fault. */
+/** The inputs that undo a fault. */
 function mending(at: Hand, { name, wanted: { kind, settings }, state }: Lasting): readonly Deed[] {
   const fault = faults[kind]
   return fault.hits === "machines"
@@ -217,7 +223,10 @@ function mending(at: Hand, { name, wanted: { kind, settings }, state }: Lasting)
     : release(at, name, state, fault, settings)
 }
 
-/** Strikes what has started since, of all faults of Pods that last; whether there are such. */
+/**
+ * Applies the active Pod faults to the Pods and containers that have started since. Returns whether there are any such
+ * faults.
+ */
 export function persist(at: Hand): boolean {
   let lasts = false
   for (const { name, wanted } of lasting(at)) {

@@ -15,8 +15,8 @@ import { isTurn, onTurn, onWritten, work } from "./scheduling.ts"
 import { newInformers, onChanges } from "./watching.ts"
 
 /**
- * While it leads a scheduler watches Pods and Nodes, decides one Pod after the other where it goes, and binds it there without waiting:
- * what it has sent to a node counts there at once.
+ * While it is the leader, the scheduler watches Pods and Nodes and schedules one Pod at a time. Binding is
+ * asynchronous: the Pod is assumed on its node immediately.
  */
 export const duties: Duties<SchedulerState> = {
   begin(elected, context) {

@@ -4,30 +4,33 @@ import type { Pod } from "../api/kinds/core/pod/types.ts"
 import type { Json } from "../base/json.ts"
 import type { NodeInfo, PodInfo } from "./node-info.ts"
 
-/** Why a Pod may not go somewhere. "Unschedulable" could change if other Pods left; what is unresolvable could not. */
+/** Why a Pod cannot run on a node. Preemption might resolve "Unschedulable", but not "UnschedulableAndUnresolvable". */
 export interface Rejection {
   readonly code: "Unschedulable" | "UnschedulableAndUnresolvable"
   readonly reasons: readonly string[]
   readonly plugin: string
 }
 
-/** What a decision may look at. */
+/** The cluster state that a scheduling cycle reads. */
 export interface Snapshot {
-  /** Nodes, one of each zone in turn. */
+  /** All nodes, interleaved by zone. */
   readonly nodes: readonly NodeInfo[]
   node(name: string): NodeInfo | undefined
-  /** How many nodes hold an image. */
+  /** The number of nodes that have an image. */
   nodesWithImage(name: string): number
-  /** Pods for which preemption has made room on a node, and that are not bound yet. */
+  /** The Pods that are nominated to a node and not bound yet. */
   nominatedOn(node: string): readonly PodInfo[]
-  /** Objects of other kinds that say which Pods belong together. */
+  /** The cached objects of another kind that plugins read. */
   list(source: Source): readonly ApiObject[]
   /** See `Setup.firstRelease`. There is no CSI storage then, and no CSINode objects. */
   readonly firstRelease?: boolean
   csiNode?(name: string): ApiObject | undefined
 }
 
-/** Kinds whose selectors say which Pods are spread by default; namespaces, whose labels affinity to Pods may ask for; where storage is; and whom preemption should spare. */
+/**
+ * The other kinds that plugins read: those whose selectors define default spreading, namespaces for Pod affinity,
+ * storage objects, and disruption budgets for preemption.
+ */
 export type Source =
   | "services"
   | "replicationcontrollers"
@@ -39,7 +42,7 @@ export type Source =
   | "storageclasses"
   | "poddisruptionbudgets"
 
-/** What happens to objects; an update may be several of these. */
+/** The action type of a cluster event. One update may have several. */
 export type Action =
   | "add"
   | "delete"
@@ -55,15 +58,15 @@ export type Action =
   | "gates eliminated"
   | "claims"
 
-/** A change in the cluster that may help a Pod that waits. "any" stands for every change. */
+/** A change in the cluster that may make a pending Pod schedulable. "any" matches every change. */
 export type Happening =
   | { readonly on: "pods"; readonly action: Action; readonly before?: Pod; readonly after?: Pod }
   | { readonly on: "nodes"; readonly action: Action; readonly before?: Node; readonly after?: Node }
-  /** Volumes, and claims on them. */
+  /** PersistentVolumes and their claims. */
   | { readonly on: "storage"; readonly action: "add" | "update" }
   | { readonly on: "anything"; readonly action: "any" }
 
-/** One thing that wakes the Pods which a plugin has rejected, where `helps` (or, without it, always). */
+/** An event that requeues the Pods that a plugin rejected, if `helps` is absent or returns true. */
 export type Wake =
   | {
       readonly on: "pods"
@@ -77,37 +80,37 @@ export type Wake =
     }
   | { readonly on: "storage"; readonly actions: readonly Action[]; readonly helps?: undefined }
 
-/** What a look at the Pod before any node gives: what filters need, perhaps only some nodes; or that there is nothing to filter. */
+/** The result of PreFilter: the state for Filter and optionally a subset of nodes, a skip, or a rejection. */
 export type PreFiltered<State> =
   | { readonly type: "go"; readonly state: State; readonly nodes?: readonly string[] }
   | { readonly type: "skip" }
   | { readonly type: "reject"; readonly rejection: Rejection }
 
-/** A try to place a Pod that has failed, for who can make room. */
+/** A failed scheduling attempt, as passed to PostFilter plugins. */
 export interface FailedTry {
   readonly pod: Pod
   readonly snapshot: Snapshot
   rejectionOf(node: string): Rejection
-  /** Whether the Pod fits a node as `info` has it, with `removed` and `added` of the node's Pods gone or back. */
+  /** Starts a dry run on a copy of the node, to test whether the Pod fits once other Pods are removed or added. */
   begin(node: NodeInfo): WhatIf
-  /** A whole number in [0, below) of the scheduler's stream. */
+  /** A random integer in [0, below) from the scheduler's stream. */
   draw(below: number): number
 }
 
-/** A node as it would be without some of its Pods. */
+/** A dry run of removing Pods from a node and adding them back. */
 export interface WhatIf {
   remove(pod: PodInfo): void
   add(pod: PodInfo): void
   rejection(): Rejection | undefined
 }
 
-/** What came of making room: a node and those who must leave it, or why there is none. */
+/** The result of PostFilter: a nominated node and its victims, or why there is none. */
 export type PostFiltered =
   | { readonly type: "nominate"; readonly node: string; readonly victims: readonly Pod[] }
   | {
       readonly type: "no"
       readonly why: string
-      /** What was nominated before is given up. */ readonly giveUp: boolean
+      /** Whether to clear an earlier nomination. */ readonly giveUp: boolean
     }
 
 /** A request to the API server. */
@@ -117,7 +120,7 @@ export interface Write {
   readonly body: Json
 }
 
-/** A Pod in the queue, as far as its order depends on it. */
+/** The fields of a queued Pod that determine its order. */
 export interface InLine {
   readonly priority: number
   /** When it was added, in microseconds. */
@@ -125,44 +128,45 @@ export interface InLine {
 }
 
 /**
- * A scheduler plugin: one value with its extension points, in the order in which a decision passes them. `Filtering` is what preFilter
- * hands to filter, `Scoring` what preScore hands to score. Upstream: kube-scheduler's framework; permit comes when a plugin needs it.
+ * A scheduler plugin, with its extension points in the order that a scheduling cycle runs them. `Filtering` is the
+ * state that preFilter passes to filter, and `Scoring` the state that preScore passes to score. Upstream:
+ * kube-scheduler's framework. Permit is omitted because no plugin needs it.
  */
 export interface Plugin<Filtering = unknown, Scoring = unknown> {
   readonly name: string
-  /** A text that orders the queue: the least goes first. */
+  /** A sort key for the queue. The lowest key is scheduled first. */
   queueSort?(waiting: InLine): string
   /** Why a Pod may not enter the queue yet. */
   preEnqueue?(pod: Pod): Rejection | undefined
   preFilter?(pod: Pod, snapshot: Snapshot): PreFiltered<Filtering>
   filter?(pod: Pod, node: NodeInfo, state: Filtering): Rejection | undefined
-  /** The filter's state as it would be with another Pod on a node, or (−1) without it. */
+  /** The filter state after adding (1) or removing (−1) another Pod on a node. */
   changeState?(state: Filtering, pod: Pod, other: PodInfo, node: Node, by: 1 | -1): Filtering
   postFilter?(failed: FailedTry): PostFiltered
   preScore?(pod: Pod, nodes: readonly NodeInfo[], snapshot: Snapshot): { readonly state: Scoring } | "skip"
   score?(pod: Pod, node: NodeInfo, state: Scoring, snapshot: Snapshot): number
-  /** Scores of all nodes brought to 0…100. */
+  /** Scales the scores of all nodes to 0…100. */
   normalise?(scores: readonly number[], nodes: readonly NodeInfo[], state: Scoring): readonly number[]
-  /** What has to be written before the Pod is bound to the node that was chosen, and whether that has done its work. */
+  /** The writes needed before the Pod is bound to the chosen node, and whether they have taken effect. */
   preBind?(pod: Pod, node: string, snapshot: Snapshot): readonly Write[]
   isPrepared?(pod: Pod, snapshot: Snapshot): boolean
   /** Why the preparation can no longer succeed on that node. */
   preBindError?(pod: Pod, node: string, snapshot: Snapshot): string | undefined
   bind?(pod: Pod, node: string): Write
-  /** What may help a Pod that this plugin has rejected. */
+  /** The events that may make a Pod schedulable after this plugin rejected it. */
   readonly wokenBy?: readonly Wake[]
 }
 
 export const scoreMax = 100
 
-/** A plugin whose states are its own business. */
+/** Defines a plugin and erases its state types. */
 export const plugin = <Filtering, Scoring = undefined>(options: Plugin<Filtering, Scoring>): Plugin =>
   Object.freeze(options) as Plugin
 
 export const reject = (plugin: string, code: Rejection["code"], ...reasons: string[]): Rejection =>
   Object.freeze({ code, reasons: Object.freeze(reasons), plugin })
 
-/** Scores in proportion to the greatest, or the other way round. Upstream: helper.DefaultNormalizeScore. */
+/** Scales scores relative to the highest, optionally reversed. Upstream: helper.DefaultNormalizeScore. */
 export function inProportion(scores: readonly number[], reverse: boolean): readonly number[] {
   const most = Math.max(0, ...scores)
   if (most === 0) return reverse ? scores.map(() => scoreMax) : scores

@@ -30,10 +30,13 @@ import type { Preparing, SchedulerState } from "./scheduler-state.ts"
 import { happen, look, podOf, rules } from "./watching.ts"
 import { checkPlacement, checkQueue } from "./invariants.ts"
 
-/** What one decision takes; the next must wait for it. Real ones take 0.2 to 2 ms, the more the larger the cluster. */
+/**
+ * The duration of a scheduling cycle, which the next one waits for. Real cycles take 0.2 to 2 ms, growing with cluster
+ * size.
+ */
 const decisionMicros = millis(0.5)
 
-/** How often it is looked whether all is ready for a Pod on its node, and for how long. Upstream: the plugin VolumeBinding. */
+/** The polling interval and the timeout for PreBind. Upstream: the VolumeBinding plugin. */
 const preparedPeriod = seconds(1)
 const preparedMax = minutes(10)
 
@@ -46,7 +49,10 @@ const flush: Turn = Object.freeze({ type: "scheduler/flush" })
 export const isTurn = (body: Body): body is Turn =>
   ["scheduler/turn", "scheduler/flush", "scheduler/prepared"].includes(body.type)
 
-/** A timer: the next decision may be made, a back-off is over, or somebody has waited for five minutes. */
+/**
+ * Handles a timer: the next cycle can start, a back-off has ended, a PreBind poll is due, or a Pod has been
+ * unschedulable for five minutes.
+ */
 export function onTurn(state: SchedulerState, context: Context, body: Turn): void {
   if (body.type === "scheduler/prepared") return onPrepared(state, context, body.uid)
   if (body.type === "scheduler/flush")
@@ -55,7 +61,7 @@ export function onTurn(state: SchedulerState, context: Context, body: Turn): voi
   work(state, context)
 }
 
-/** Makes the next decision, if there is one to make and the last is over; else sees to it that it is made in time. */
+/** Runs the next scheduling cycle if a Pod is ready and the previous cycle is over, then arms the timers. */
 export function work(state: SchedulerState, context: Context): void {
   const { queue } = state
   if (!state.ready) return
@@ -75,14 +81,14 @@ function arm({ queue, freeAt, isReporting }: SchedulerState, context: Context): 
   const next = isEmptyOfReady(queue) ? nextBackoff(queue) : freeAt
   if (next !== undefined && !isReporting && context.armed("turn") !== next)
     context.timer("turn", Math.max(next, context.now + 1) as Micros, turn)
-  // The look for those that wait too long: no event while nobody can have.
+  // The flush timer for long-unschedulable Pods is only armed if one can become overdue.
   if (queue.unschedulable.size === 0) return context.cancel("flush")
   if (context.armed("flush") !== undefined) return
   const at = nextOverdue(queue)
   if (at !== undefined) context.round("flush", nextOnGrid(0 as Micros, flushPeriod, at), flush)
 }
 
-/** Takes up one Pod; false where there was nothing to decide. */
+/** Runs the scheduling cycle for one Pod. Returns false if the Pod no longer needs one. */
 function place(state: SchedulerState, context: Context, entry: Entry): boolean {
   const pod = podOf(state, entry.key)
   if (!pod || pod.metadata.uid !== entry.uid || pod.spec.nodeName) {
@@ -130,7 +136,7 @@ function explain(
   const about: JsonObject = {
     pod: entry.key,
     attempt: entry.attempts,
-    // What brought the Pod into the line this time.
+    // The event that queued the Pod for this attempt.
     woken: entry.trigger,
     fit: feasible.length,
     rejected: rejections.size,
@@ -165,7 +171,7 @@ function sendThere(
   if (write) send(state, context, write, { scheduling: "bind", uid: pod.metadata.uid ?? "", key, node })
 }
 
-/** Binds a Pod for which all is ready, looks again later, or gives its node up. */
+/** Polls PreBind: binds the Pod if it is done, polls again later, or unreserves the node. */
 function onPrepared(state: SchedulerState, context: Context, uid: string): void {
   const { preparing } = state
   const waiting = preparing.get(uid)
@@ -193,7 +199,10 @@ function onPrepared(state: SchedulerState, context: Context, uid: string): void 
   giveBack(state, context, uid)
 }
 
-/** What a Pod needs can't be made ready on its node, as somebody else was faster: it gets another turn. */
+/**
+ * PreBind failed, for example because another Pod took the volume. Unreserves the node and retries the Pod after a
+ * back-off.
+ */
 function giveBack(state: SchedulerState, context: Context, uid: string): void {
   const { preparing, cluster, queue } = state
   const pod = podOf(state, preparing.get(uid)?.key ?? "")
@@ -214,11 +223,11 @@ function giveUp(
 ): void {
   const { queue, cluster } = state
   const snapshot = look(state)
-  // Who is going already need not be told.
+  // Victims that are already terminating need no requests.
   const leaving = victims.filter(({ metadata }) => !metadata.deletionTimestamp)
   if (rejectedBy.length === 0) failed(queue, rules, entry.uid, context.now, context.cause)
   else rejected(queue, entry.uid, rejectedBy, context.now, leaving.length > 0 ? "DefaultPreemption" : "")
-  // Upstream's loop writes this itself and goes on when it is answered, other than with bindings and victims.
+  // Upstream writes this synchronously in the scheduling loop, unlike bindings and victim deletions.
   state.isReporting = sayUnscheduled(state, context, pod, "Unschedulable", message, nominated, { scheduling: "report" })
   tell(state, context, {
     regarding: pod,
@@ -231,7 +240,7 @@ function giveUp(
   if (nominated !== undefined) nominate(cluster, pod, nominated)
 }
 
-/** An answer to one of the scheduler's writes. */
+/** Handles the response to one of the scheduler's writes. */
 export function onWritten(state: SchedulerState, context: Context, tag: WriteTag, heard: Heard): void {
   switch (tag.scheduling) {
     case "status":

@@ -46,7 +46,7 @@ function snapshotFor(item: Case, nodes: readonly Node[]): Snapshot {
   return { ...snapshotOf(cluster, (source) => objects[source] ?? []), csiNode }
 }
 
-/** The reasons against each node. */
+/** The rejection reasons for each node. */
 function rejections(item: Case, plugin: Plugin): readonly (readonly string[])[] {
   const nodes = listOf<Node>(item, "nodes")
   const snapshot = snapshotFor(item, nodes)

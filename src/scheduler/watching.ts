@@ -20,7 +20,7 @@ export const rules: QueueRules = {
 }
 
 const watched: Readonly<Record<"pods" | "nodes" | "csinodes" | Source, Watched>> = {
-  // What has ended takes no room.
+  // Terminated Pods use no resources.
   pods: {
     group: "",
     version: "v1",
@@ -41,7 +41,7 @@ const watched: Readonly<Record<"pods" | "nodes" | "csinodes" | Source, Watched>>
   poddisruptionbudgets: { group: "policy", version: "v1", plural: "poddisruptionbudgets", namespaced: true },
 }
 
-/** Informers of all that the scheduler looks at, as far as the cluster serves it. */
+/** Informers for the resources that the scheduler reads, if the cluster serves them. */
 export function newInformers(firstRelease: boolean): Readonly<Record<string, Informer>> {
   const served = Object.entries(watched).filter(
     ([name, { group, version, plural }]) =>
@@ -64,7 +64,7 @@ export function look({ cluster, informers }: SchedulerState): Snapshot {
 export const podOf = ({ informers }: SchedulerState, key: string): Pod | undefined =>
   informers["pods"]?.cache.get(key) as Pod | undefined
 
-/** Objects came, changed or went: the picture of the cluster, the queue, and those whom it may help. */
+/** Applies informer changes to the cache and the queue, and requeues the Pods that they may make schedulable. */
 export function onChanges(state: SchedulerState, context: Context, name: string, changes: readonly Change[]): void {
   for (const { object, before, cause } of changes) {
     context.onBehalf(cause, () => {
@@ -89,7 +89,7 @@ function onNode(state: SchedulerState, context: Context, before: Node | undefine
 }
 
 function onPod(state: SchedulerState, context: Context, before: Pod | undefined, after: Pod | undefined): void {
-  // Deleted and made anew between two looks.
+  // The Pod was deleted and recreated between two observations.
   if (before && after && before.metadata.uid !== after.metadata.uid) {
     onPod(state, context, before, undefined)
     return onPod(state, context, undefined, after)
@@ -139,7 +139,7 @@ function onGone(state: SchedulerState, context: Context, before: Pod): void {
   if (counted) happen(state, context, { on: "pods", action: "delete", before })
 }
 
-/** Wakes the Pods that fit nowhere and whom a change may help. */
+/** Requeues the unschedulable Pods that an event may make schedulable. */
 export function happen(state: SchedulerState, context: Context, happening: Happening): void {
   const { queue } = state
   if (queue.unschedulable.size === 0) return

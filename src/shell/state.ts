@@ -2,26 +2,26 @@ import { deepFreeze } from "../base/freeze.ts"
 import type { Script } from "./script.ts"
 import type { Permissions } from "./permissions.ts"
 
-/** A shell between two commands: frozen, plain data. */
+/** A shell's state between two commands, as frozen plain data. */
 export interface ShellState {
-  /** The step that is next, and the code of the last command. */
+  /** The index of the next step, and the last command's exit code. */
   readonly at: number
   readonly code: number
   readonly variables: Readonly<Record<string, string>>
   readonly directory: string
-  /** $0, $1 …; */
+  /** $0, $1 and so on. */
   readonly parameters: readonly string[]
-  /** What is open around the present place, innermost last. */
+  /** The open frames, innermost last. */
   readonly frames: readonly Frame[]
   readonly captures: Readonly<Record<number, string>>
-  /** What is left of what it reads; and whether more may come behind that. */
+  /** Its unread input, and whether more may follow. */
   readonly input: string
   readonly open: boolean
-  /** Numbers that steps keep for later ones: the exit code of a loop's body, the start of `time`. */
+  /** Numbers saved for later steps: the exit code of a loop's body, or the start of `time`. */
   readonly kept: Readonly<Record<number, number>>
-  /** Of each `for` its words, and which of them is next. */
+  /** The words of each `for` loop, and the index of the next one. */
   readonly loops: Readonly<Record<number, { readonly words: readonly string[]; readonly next: number }>>
-  /** What `set` has turned on. */
+  /** The options enabled with `set`. */
   readonly options: readonly ShellOption[]
   /** The names of the variables that commands inherit, and of those that are read-only. */
   readonly exported: readonly string[]
@@ -36,7 +36,7 @@ export interface ShellState {
   readonly dialect: Dialect
   readonly functions: Readonly<Record<string, Script>>
   readonly aliases: Readonly<Record<string, string>>
-  /** What is done when a signal comes, or at the end (EXIT), by `trap`; and the signals that have come and not been heeded yet. */
+  /** The `trap` actions by signal name (or EXIT), and the signals that are pending. */
   readonly traps: Readonly<Record<string, string>>
   readonly signals: readonly string[]
   /** Set when `exit` has ended the shell, as opposed to the end of its script. */
@@ -45,7 +45,7 @@ export interface ShellState {
 
 export type ShellOption = "allexport" | "errexit" | "noglob" | "nounset" | "pipefail" | "xpg_echo" | "xtrace"
 
-/** What a subshell starts with and cannot change for its parent, and what an interactive shell keeps between lines. */
+/** The state that a subshell inherits but cannot change for its parent. An interactive shell keeps it between lines. */
 export type Inherited = Pick<
   ShellState,
   | "variables"
@@ -68,18 +68,18 @@ export function inheritedFrom(state: Inherited): Inherited {
 export const subshellOf = (state: ShellState, fields: Partial<ShellState>): ShellState =>
   newShell({}, [], "/", { ...inheritedFrom(state), dialect: state.dialect, code: state.code, ...fields })
 
-/** Whose words it uses where something goes wrong. */
+/** The shell whose syntax and error messages are used. */
 export type Dialect = "sh" | "bash"
 
-/** What is said on standard output (1) or standard error (2). */
+/** A piece of standard output (1) or standard error (2). */
 export interface Piece {
   readonly fd: 1 | 2
   readonly text: string
-  /** It is for the output of the machine's first process, a container's own, not for that of who says it. */
+  /** It goes to the output of PID 1, a container's main process, instead of the writer's own. */
   readonly first?: true
 }
 
-/** The files that a shell and its commands see, by absolute path. Writing gives why it could not be done. */
+/** The files that a shell and its commands see, by absolute path. `write` returns an error message on failure. */
 export interface ShellFiles {
   read(path: string): string | undefined
   list(path: string): readonly string[]
@@ -89,7 +89,7 @@ export interface ShellFiles {
   readonly permissions?: Permissions
 }
 
-/** A shell that has done nothing yet. */
+/** The initial state of a shell. */
 export const newShell = (
   variables: Readonly<Record<string, string>>,
   parameters: readonly string[] = ["sh"],
@@ -124,7 +124,7 @@ export const newShell = (
     ...fields,
   })
 
-/** Where what a command says goes: to the shell's own output, into a substitution, or into a file. */
+/** The destination of a command's output: the shell's own output, a substitution or a file. */
 export type Sink =
   | { readonly type: "own"; readonly fd: 1 | 2 }
   | { readonly type: "capture"; readonly slot: number }
@@ -135,19 +135,19 @@ export interface Sinks {
   readonly errors: Sink
 }
 
-/** What is open around a command. */
+/** An open construct around a command: a capture, redirection, subshell or call. */
 export type Frame =
   | { readonly type: "capture"; readonly slot: number; readonly text: string }
   | { readonly type: "redirect"; readonly sinks: Sinks; readonly before: ReadBefore | undefined }
   | { readonly type: "feed"; readonly before: ReadBefore }
   | { readonly type: "scope"; readonly before: Inherited; readonly end: number }
-  /** A function, a sourced script or a trap, and what its caller goes on with. */
+  /** A function, sourced script or trap, with the state to restore for its caller. */
   | {
       readonly type: "call"
       readonly body: Script
       readonly before: Pick<ShellState, "at" | "loops" | "kept" | "captures"> &
         Partial<Pick<ShellState, "code" | "parameters">>
-      /** Of a function: the values that its local variables hide; null for an unset one. */
+      /** For a function: the values that its local variables hide, or null for an unset one. */
       readonly locals?: Readonly<Record<string, string | null>>
       /** It was called as a condition, so `set -e` does not apply inside it. */
       readonly tested?: boolean
@@ -159,15 +159,15 @@ export interface Outcome {
   readonly code: number
   readonly output: string
   readonly errors: string
-  /** It has read all that there was to read. */
+  /** The command consumed all of its input. */
   readonly drained?: boolean
 }
 
-/** A path as seen from a directory. */
+/** Resolves a path against a directory. */
 export const absolute = (directory: string, path: string): string =>
   path.startsWith("/") ? path : `${directory === "/" ? "" : directory}/${path}`
 
-/** An absolute path without `.` and `..`. */
+/** Normalizes an absolute path by resolving `.` and `..`. */
 export function tidy(path: string): string {
   const parts: string[] = []
   for (const part of path.split("/")) {

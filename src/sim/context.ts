@@ -27,7 +27,7 @@ const streamsMax = 2_000
 
 const noCauses: readonly EventId[] = Object.freeze([])
 
-/** The one context of a kernel, pointed at the actor that runs: nothing is allocated for an event. */
+/** A kernel's single Context. It is repointed at each running actor, so handling an event allocates nothing. */
 export class Running implements Context {
   now = 0 as Micros
   event: Event | undefined
@@ -45,7 +45,7 @@ export class Running implements Context {
     )
   }
 
-  /** Points the context at `actor` on `host`, and gives what was there, for {@link restore}. */
+  /** Points the context at `actor` on `host`. Returns the previous target, for {@link restore}. */
   enter(host: Host, actor: Actor): { host: Host | undefined; actor: Actor | undefined } {
     const before = { host: this.#host, actor: this.#actor }
     this.#host = host
@@ -68,7 +68,7 @@ export class Running implements Context {
     return this.#actor
   }
 
-  /** Whoever runs, if anybody does: what init sends is sent by no process. */
+  /** The running actor, if any. Events from init have no sending process. */
   get sender(): Actor | undefined {
     return this.#actor
   }
@@ -185,7 +185,7 @@ export class Running implements Context {
     if (actor.condition === "ended") return
     // A learner may ask for any number of seconds.
     if (at >= never) return this.cancel(name)
-    // A loop's timer is caused by what started the loop, not by its own last turn.
+    // A repeating timer is attributed to the event that started the loop, not to its previous tick.
     const goesRound = event && event.timer === name && event.to === actor.id && this.#behalf.length === 0
     const cause = goesRound ? event.cause : this.cause
     const seq = this.#kernel.emit(owner, {
@@ -245,10 +245,11 @@ export class Running implements Context {
     return this.draw(hasOwn ? own : purpose, below)
   }
 
-  /** Whatever the seed, nobody draws the same names twice in one world. */
+  /** The prefix of this actor's random stream names. It is unique in a world, so no two actors share a sequence. */
   get #drawer(): string {
     const { name, slot, parent } = this.actor
-    // A unit is one actor as long as its host lives; a container's process is a new one each time, which must not draw the same again.
+    // A unit is the same actor for its host's lifetime. A container's process is a new actor each time, and must not
+    // repeat the earlier sequence.
     return `${this.hostName}/${parent === undefined ? name : `${name}#${slot}`}`
   }
 

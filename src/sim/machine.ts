@@ -4,26 +4,26 @@ import type { Actor, Chance, Host } from "./host.ts"
 import type { ActorId, Body, Event, EventId, Evidence, Fabric, HostId, HostSpec, Program, State } from "./types.ts"
 import type { Table } from "../base/table.ts"
 
-/** A host as far as every shard knows it. */
+/** The part of a host's record that every shard has. */
 export type Member = Pick<Host, "spec" | "removed">
 
-/** Hosts that are added to a running world and taken out of it. */
+/** Hosts to add to or remove from a running world. */
 export interface Change {
   readonly joins: readonly HostSpec[]
   readonly leaves: readonly HostId[]
-  /** Spare hosts that are removed at present. */
+  /** Spare hosts to launch. They must currently be removed. */
   readonly launches?: readonly HostId[]
 }
 
-/** What a world is made of; the same for every shard of it. */
+/** A world's configuration, which is the same for all of its shards. */
 export interface Setup {
   readonly seed: number
   readonly epochMicros: number
-  /** Those of the beginning, in topology order: the first is host 1. Who asks for those of now asks the kernel. */
+  /** The initial hosts in topology order, starting with host 1. The kernel has the current hosts. */
   readonly hosts: readonly HostSpec[]
   /**
-   * What an input to the fabric does to the hosts, of which `members` are all that there ever were; undefined where it does nothing to them.
-   * It must read nothing else: every shard asks it, at the same instant.
+   * Computes how a fabric input changes the hosts, or returns undefined if it does not. `members` lists every host that
+   * has ever existed. It must read nothing else, because every shard calls it at the same instant.
    */
   readonly change?: (members: readonly Member[], body: Body) => Change | undefined
   readonly programs: Readonly<Record<string, Program>>
@@ -35,34 +35,37 @@ export interface Setup {
   readonly firstRelease?: boolean
   /** Picks the outcomes of inputs from what programs output. Checkpoints keep them, and no program can read them. */
   readonly noteOutcome?: (outcomes: Table<string, string>, output: Json) => void
-  /** Which hosts run in this kernel; all where it is left out. */
+  /** Which hosts run in this kernel. Defaults to all. */
   readonly owns?: (host: HostId) => boolean
-  /** Nobody will ask for the hash of its history, and none is kept: a good part of what an event costs. */
+  /** Skips hashing the history, which is a large part of an event's cost. */
   readonly unhashed?: true
   /** Freezes every message as it is sent, and makes components assert their invariants. On in tests and the swarm. */
   readonly strict?: boolean
 }
 
-/** Watches the kernel from outside the simulation; what it does can't change history. */
+/** Watches the kernel from outside the simulation. It cannot affect the history. */
 export interface Observer {
-  /** An event was sent, a timer set, an input given; `sender` is the process that did it, where one did. */
+  /** Called for each message, timer and input. `sender` is the sending process, if any. */
   sent?(event: Event, now: Micros, sender: Actor | undefined): void
-  /** The network dropped a message on its way. */
+  /** Called when the network drops a message. */
   lost?(from: ActorId, to: ActorId, body: Body, now: Micros): void
   handled?(event: Event, actor: string): void
   dropped?(event: Event, why: "host down" | "no such process"): void
-  /** Something was decided because of `event`: what the host sends on its behalf after its `sent`-th event comes of that. */
+  /**
+   * Called when `event` leads to a decision. Events that the host sends on its behalf after sequence number `sent`
+   * result from that decision.
+   */
   explained?(event: EventId, evidence: Evidence, sent: number): void
 }
 
 /** An event before it is stamped with its sender and number. */
 export type Draft = Pick<Event, "at" | "to" | "incarnation" | "timer" | "body" | "cause"> & {
   readonly parts?: Event["parts"]
-  /** False where it is no effect of what is being handled; see Context.round. */
+  /** False if it is not an effect of the current event. See Context.backgroundTimer. */
   readonly follows?: boolean
 }
 
-/** What the kernel offers to its own parts: contexts and init. */
+/** The kernel's internal interface, used by contexts and init. */
 export interface Machine {
   readonly setup: Setup
   readonly now: Micros
@@ -70,25 +73,25 @@ export interface Machine {
   readonly hosts: readonly Host[]
   readonly chance: Chance
   readonly observer: Observer | undefined
-  /** Because of what happens what happens now; nothing where the world begins. */
+  /** The cause of the current work, or `nothing` while the world is being created. */
   readonly cause: EventId
-  /** Sends an event from `host`; gives its sequence number. */
+  /** Sends an event from `host`, and returns its sequence number. */
   emit(host: Host, draft: Draft): number
   /** The record of the actor in that slot, for writing. */
   ownActor(host: Host, slot: number): Actor | undefined
-  /** Starts a process; `parent` is told of its end, or init where there is none. */
+  /** Starts a process. `parent` is notified when it exits, or init if there is no parent. */
   spawn(host: Host, name: string, program: string, config: Json, parent: ActorId | undefined): ActorId
-  /** Runs the program's start for the actor's present incarnation. */
+  /** Calls the program's `start` for the actor's current incarnation. */
   begin(host: Host, actor: Actor): void
-  /** Ends a process of a live host: its peers and its parent are told. */
+  /** Terminates a process on a live host, and notifies its peers and its parent. */
   end(host: Host, id: ActorId, exitCode: number): void
-  /** Handles an event that was held back, now. A timer that was replaced meanwhile stays replaced. */
+  /** Delivers a held event now. A timer that was replaced in the meantime is skipped. */
   deliverHeld(host: Host, held: Event): void
-  /** Takes a process's memory, timers and names away. */
+  /** Discards a process's state, timers and bindings. */
   forget(host: Host, actor: Actor): void
-  /** Memory that is no part of the world. */
+  /** An actor's cache, which is not part of the world's state. */
   scratchOf(actor: Actor): Map<string | number, unknown>
   addOutput(value: Json): void
-  /** The memory of the first process of each machine here that runs that program. */
+  /** The state of the first process that runs `program` on each host of this shard. */
   overlook(program: string): readonly State[]
 }

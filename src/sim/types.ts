@@ -2,7 +2,7 @@ import type { Brand } from "../base/brand.ts"
 import type { Json, JsonObject } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
 
-/** A host's place in the topology, from 1. 0 is the outside: learners, scenarios, gateways. */
+/** A host's position in the topology, starting at 1. 0 is the outside: learners, scenarios and gateways. */
 export type HostId = Brand<number, "HostId">
 /** An actor's address: host and slot in one number. Slot 0 is the host itself (its kernel and network stack). */
 export type ActorId = Brand<number, "ActorId">
@@ -20,16 +20,16 @@ export const hostOf = (actor: ActorId): HostId => Math.floor(actor / slotsPerHos
 export const slotOf = (actor: ActorId): number => actor % slotsPerHost
 export const eventId = (from: HostId, seq: number): EventId => (from * eventsPerHost + seq) as EventId
 
-/** What an event says: plain, frozen data with a name. */
+/** An event's payload: plain, frozen data with a type. */
 export interface Body {
   readonly type: string
 }
 
 /**
- * Everything that happens. Events are processed in the total order (at, from, seq), whichever worker they live in.
- * `timer` names the timer that fires, or is empty for a message. `incarnation` is the addressee's life that is meant (0: any).
- * `cause` is the event on whose behalf this one was sent; `parts` has the cause of each part of a message, where they differ; `followed`
- * marks effects of the learner's last action. None of them is hashed.
+ * A message or timer. Events are processed in the total order (at, from, seq), whichever worker runs them. `timer` is
+ * the timer's name, or empty for a message. `incarnation` is the intended incarnation of the receiver, or 0 for any.
+ * These fields are not hashed: `cause` is the event on whose behalf this one was sent, `parts` has the cause of each
+ * part of a message if they differ, and `followed` marks effects of the learner's last action.
  */
 export interface Event {
   readonly at: Micros
@@ -44,10 +44,10 @@ export interface Event {
   readonly followed: boolean
 }
 
-/** An actor's memory: primitives, frozen data, Tables of what is never changed, and plain records of the same. */
+/** An actor's state: primitives, frozen data, Tables of immutable values, and plain records of these. */
 export type State = object
 
-/** An object revision that a decision read: evidence. */
+/** An object revision that a decision read. */
 export interface Read {
   readonly kind: string
   readonly name: string
@@ -57,18 +57,19 @@ export interface Read {
   readonly customResource?: string
 }
 
-/** Why something was decided, in words from the catalogue (`say`) with its arguments, and the revisions that were read. */
+/** Why a decision was made: a message catalogue key (`say`), its parameters, and the revisions that were read. */
 export interface Evidence {
   readonly say: string
   readonly about?: JsonObject
   readonly read: readonly Read[]
-  /** Events that asked for the decision as well, besides the one on whose behalf it was made. */
+  /** Other events that also triggered the decision, besides its main cause. */
   readonly also?: readonly EventId[]
 }
 
 /**
- * A host's disk: a map from names to frozen values that outlives processes and crashes. A write is seen at once by every
- * process of the host (the page cache), but survives a crash of the host only after a sync that began after it is done.
+ * A host's disk: a map from names to frozen values that outlives processes and crashes. A write is immediately visible
+ * to every process on the host, as with a page cache. It survives a host crash only once a sync started after it has
+ * completed.
  */
 export interface Disk {
   read(key: string): unknown
@@ -76,27 +77,27 @@ export interface Disk {
   entries(from: string, below: string): Iterable<readonly [string, unknown]>
   write(key: string, value: unknown): void
   remove(key: string): void
-  /** Makes all writes so far durable; `done` reaches this process when they are (after the disk's sync latency). */
+  /** Makes all writes so far durable, and delivers `done` to this process after the disk's sync latency. */
   sync(done: Body): void
 }
 
-/** A process of a host, as it shows in /proc; or a unit of its init, whose process may have ended. */
+/** A host's process as /proc shows it, or an init unit whose process may have exited. */
 export interface ProcessFacts {
   readonly id: ActorId
   readonly name: string
   readonly config: Json
-  /** Who started it; undefined for a unit of init. */
+  /** The process that spawned it. Undefined for an init unit. */
   readonly parent: ActorId | undefined
   readonly condition: "running" | "hung" | "ended"
-  /** How often it has begun. */
+  /** Its incarnation number. */
   readonly life: number
-  /** When it last began or ended. */
+  /** When it last started or exited. */
   readonly since: Micros
-  /** Whether init was told to leave it stopped. */
+  /** Whether it was stopped, so that init does not restart it. */
   readonly stopped: boolean
 }
 
-/** What a handler may use: the only way out of an actor. Valid during the handler only. */
+/** An actor's only access to the rest of the simulation. It is valid only during the handler call. */
 export interface Context {
   readonly now: Micros
   readonly self: ActorId
@@ -106,82 +107,91 @@ export interface Context {
   /** The process that spawned this one; undefined for a unit of init. */
   readonly parent: ActorId | undefined
   readonly incarnation: number
-  /** How often this host has been started: another number after each boot, as Linux' boot id is. */
+  /** How many times this host has booted. Like Linux's boot ID, it changes with each boot. */
   readonly boots: number
-  /** Because of what this process does what it does now: the event that is being handled, or the one of {@link onBehalf}. */
+  /** The cause of the current work: the event being handled, or the one passed to {@link onBehalf}. */
   readonly cause: EventId
-  /** The same for each part of the message that is being put together; one where all its parts have the same cause. */
+  /** The cause of each part of the message being sent, or a single cause if they all share it. */
   readonly causes: readonly EventId[]
   /** The replicated state of the fabric (links, addresses, rules); read it through `net/`. */
   readonly fabric: State
-  /** Memory that is never checkpointed, hashed or relied upon: caches that can be derived again. Numbers are those of flows. */
+  /** Caches that can be rebuilt, and are never checkpointed or hashed. Numeric keys are reserved for flows. */
   readonly scratch: Map<string | number, unknown>
   readonly disk: Disk
   /**
-   * The memory of this host's own kernel, which all of its processes share and a crash of the host wipes: interfaces, routes, rules,
-   * tracked connections. Read and changed through `net/` only.
+   * The host kernel's state: interfaces, routes, rules and tracked connections. All of the host's processes share it,
+   * and a crash clears it. Access it only through `net/`.
    */
   readonly stack: State
-  /** What runs on this host, and its units, in the order in which they began. */
+  /** This host's processes and units, in start order. */
   readonly processes: readonly ProcessFacts[]
-  /** Wall time of the epoch, in microseconds since 1970. */
+  /** The wall-clock time at simulated time 0, in microseconds since 1970. */
   readonly epochMicros: number
   /** Whether components assert their invariants. The checks only read, so a history is the same either way. */
   readonly strict: boolean
   /** See `Setup.firstRelease`. */
   readonly firstRelease: boolean
-  /** Every machine that there ever was, in order: host 1 first. */
+  /** Every machine that has ever existed, starting with host 1. */
   readonly machines: readonly { readonly spec: HostSpec; readonly removed: boolean }[]
 
-  /** Delivers `body` to this actor at `at` (at least 1 µs from now), replacing the timer of the same name. One for `never` or later is none. */
+  /**
+   * Delivers `body` to this actor at `at` (at least 1 µs from now), replacing any timer of the same name. A time of
+   * `never` or later cancels it.
+   */
   timer(name: string, at: Micros, body: Body): void
   /**
-   * The same for what would come round anyway or only guards: a loop's next turn, a keepalive, a deadline. What it does then is no effect of
-   * the learner's action that is being handled, and is not followed.
+   * Like `timer`, for periodic or guard timers such as a loop's next tick, a keepalive or a deadline. Its effects do
+   * not count as effects of the learner's current action, and are not followed.
    */
   round(name: string, at: Micros, body: Body): void
   cancel(name: string): void
   /** When the timer of that name will fire, if it is set. */
   armed(name: string): Micros | undefined
   /**
-   * Delivers `body` to an actor at `at`. Between hosts only `net/` may call this, and who directs a play: its deeds come at least a
-   * millisecond later, and those for actor 0 reach the fabric of every shard at one instant, as inputs do.
+   * Delivers `body` to an actor at `at`. Only `net/` and the scenario runner may send between hosts. The runner's
+   * actions arrive at least a millisecond later. Those for actor 0 reach every shard's fabric at the same instant, as
+   * inputs do.
    */
   send(to: ActorId, incarnation: number, at: Micros, body: Body): void
-  /** The next whole number in [0, below) of this actor's stream of that name. */
+  /** The next integer in [0, below) from this actor's random stream for `purpose`. */
   draw(purpose: string, below: number): number
   /** Like `draw`, from a stream for that owner alone, so that what other owners draw does not affect it. */
   drawFor(owner: string, purpose: string, below: number): number
-  /** Claims a name on this host (a port, a socket); it ends with the process. False where it is taken. */
+  /** Binds a name on this host, such as a port or socket, until the process exits. Returns false if it is taken. */
   bind(key: string): boolean
-  /** Releases a name that this process has claimed. */
+  /** Releases a name that this process has bound. */
   unbind(key: string): void
-  /** Starts a process on this host and gives its address. */
+  /** Starts a process on this host and returns its address. */
   spawn(name: string, program: string, config: Json): ActorId
-  /** Ends a process of this host at once. */
+  /** Kills a process on this host immediately. */
   kill(actor: ActorId, exitCode: number): void
-  /** How a process of this host is, as /proc tells; undefined where there is none. */
+  /** The state of a process on this host, as /proc shows it. Undefined if there is no such process. */
   conditionOf(actor: ActorId): "running" | "hung" | undefined
-  /** Ends this process: whatever it still sends or arms in this turn is lost. */
+  /** Exits this process. Messages and timers that the handler creates afterwards are discarded. */
   exit(code: number): void
   /**
-   * What `act` sends, arms and explains is because of that earlier event: work that waited for its turn, or that shares an event with other
-   * work. With a list, the message that is sent is one of several parts, each with a cause of its own. An empty cause changes nothing.
-   * Whoever lets work wait keeps its cause. What is tried again is because of the failure, a loop's turn because of what began the loop, a
-   * time-out because of what was last heard.
+   * Attributes the messages, timers and evidence from `act` to an earlier event. Use it for queued work, or for work
+   * that shares an event with other work. A list gives the cause of each part of a message. An empty cause changes
+   * nothing.
+   * Code that queues work must store its cause. A retry is attributed to the failure, a loop's tick to the event that
+   * started the loop, and a timeout to the last message received.
    */
   onBehalf(cause: EventId | readonly EventId[], act: () => void): void
-  /** The cause of a part of the message that is being handled, for {@link onBehalf}: where all have the same one, the message itself. */
+  /**
+   * The cause of one part of the current message, for {@link onBehalf}. If the parts share a cause, this is the message
+   * itself.
+   */
   partOf(index: number): EventId
-  /** Attaches evidence to the event because of which something is decided now. */
+  /** Attaches evidence to the cause of the current decision. */
   because(evidence: Evidence): void
-  /** Tells whoever watches that the network dropped a message; the simulation does not notice. */
+  /** Reports a dropped message to the observer. This has no effect on the simulation. */
   lost(to: ActorId, body: Body): void
-  /** Hands a value to the outside; the simulation never reads it. */
+  /** Emits a value to the outside. The simulation never reads it. */
   output(value: Json): void
   /**
-   * The memory of the first process of each machine here that runs that program, to be looked at only. For who directs a play, who sees the stage as no actor
-   * does: those ask over the network. Both must always run in the same shard, as the control plane, users and the laptop do.
+   * The state of the first process that runs `program` on each host of this shard, for reading only. It is meant for
+   * the scenario runner; other actors must use the network. The caller and the inspected processes must share a shard,
+   * as the control plane, users and the laptop do.
    */
   overlook(program: string): readonly State[]
 }
@@ -189,9 +199,9 @@ export interface Context {
 /** A program that a process can run. Handlers are synchronous; a program changes its own state record in place. */
 export interface Program<S extends State = State> {
   readonly name: string
-  /** Whether it is told {@link TermSignal} and given time when it is stopped, instead of ending at once. */
+  /** Whether stopping it sends {@link TermSignal} and allows a grace period, instead of killing it immediately. */
   readonly graceful?: boolean
-  /** A new incarnation: its first state. May send and set timers. */
+  /** Returns the initial state of a new incarnation. It may send messages and set timers. */
   start(context: Context, config: Json): S
   handle(state: S, body: Body, context: Context): void
 }
@@ -200,7 +210,7 @@ export interface TermSignal extends Body {
   readonly type: "signal/term"
 }
 
-/** A child process of the receiver's host ended: told to the actor that spawned it. */
+/** Sent to a parent process when its child exits. */
 export interface ProcessEnded extends Body {
   readonly type: "process/ended"
   readonly actor: ActorId
@@ -208,14 +218,20 @@ export interface ProcessEnded extends Body {
   readonly exitCode: number
 }
 
-/** A process of the host was frozen or has thawed, or one that init keeps has ended or begun: told to whoever has claimed {@link processWatch}. */
+/**
+ * Sent to the process that has bound {@link processWatch} when a process freezes or resumes, or an init unit exits or
+ * starts.
+ */
 export interface ProcessTurned extends Body {
   readonly type: "process/halted" | "process/continued" | "unit/ended" | "unit/began"
   readonly actor: ActorId
   readonly name: string
 }
 
-/** Something that a process needs is gone, or is there again. Who serves answers with errors meanwhile; others take no notice. */
+/**
+ * Simulates the loss or return of a process's dependency. A server responds with errors while `failing`. Other programs
+ * ignore it.
+ */
 export interface Impaired extends Body {
   readonly type: "process/impaired"
   readonly failing: boolean
@@ -224,78 +240,84 @@ export interface Impaired extends Body {
 /** The disk entry that is true for a unit that init does not start at boot. */
 export const disabledKey = (unit: string): string => `systemd-disabled/${unit}`
 
-/** What the host's init keeps running. */
+/** A service that the host's init keeps running. */
 export interface Unit {
   readonly name: string
   readonly program: string
   readonly config: Json
-  /** Time after an unwanted end until init starts it again. */
+  /** How long init waits before restarting it after an unexpected exit. */
   readonly restartMicros: Micros
-  /** It is there for the machine's owner and no part of what the machine does: it is not shown, and nobody stops it. */
+  /** An administration tool rather than part of the machine's workload. It is not shown and is never stopped. */
   readonly aside?: true
-  /** It is started when the first input whose name begins so reaches the host, which hands these on to it: who never gets one costs nothing. */
+  /**
+   * A prefix of the input types that the host passes to this unit. The unit starts on the first such input, so it costs
+   * nothing until used.
+   */
   readonly takes?: string
   /** The disk entry that its package leaves. Without that entry the unit does not exist. */
   readonly installedIf?: string
-  /** It also takes such messages from processes. */
+  /** Also passes it matching messages from processes, not only inputs. */
   readonly takesMessages?: true
 }
 
 /**
- * A process that somebody on the host keeps running while a file is there, as a kubelet does with a static Pod: to stop it is to move
- * its file away, to start it is to move it back.
+ * A process that another process keeps running while a file exists, as a kubelet does with a static Pod. Stopping it
+ * moves the file away, and starting it moves the file back.
  */
 export interface Kept {
   readonly name: string
   readonly file: string
-  /** Where the file lies meanwhile. */
+  /** The file's path while the process is stopped. */
   readonly away: string
 }
 
-/** Something from outside changed a file: told to the process that has claimed {@link noticeOf} its folder, as inotify would. */
+/**
+ * Sent when a file is changed from outside, to the process that has bound {@link noticeOf} its directory, as inotify
+ * would.
+ */
 export interface FileChanged extends Body {
   readonly type: "file/changed"
   readonly file: string
 }
 
-/** The name that a process claims to be told of changes in a folder ("/etc/kubernetes/manifests"). */
+/** The name that a process binds to be notified of changes in a directory, such as "/etc/kubernetes/manifests". */
 export const noticeOf = (folder: string): string => `notice/${folder}`
 
-/** An output of the kernel itself: a machine has lost its power, or had none when something from the outside reached it. */
+/** The kernel's output when a machine loses power, or is down when an input reaches it. */
 export interface HostLost {
   readonly type: "host/lost"
   readonly host: HostId
   readonly at: Micros
 }
 
-/** The name that a process claims to be told what becomes of the processes of its host, instead of looking again and again. */
+/** The name that a process binds to be notified of process state changes on its host, instead of polling. */
 export const processWatch = noticeOf("/proc")
 
-/** What a machine has after it is re-imaged. */
+/** The contents of a machine after it is re-imaged. */
 export interface MachineImage {
   readonly disk: Readonly<Record<string, unknown>>
-  /** An input that the machine gives to itself when it has booted for the first time, as cloud-init would. */
+  /** An input that the machine sends to itself after its first boot, as cloud-init would. */
   readonly firstBoot?: Body
 }
 
 export interface HostSpec {
   readonly name: string
-  /** Free facts for the fabric and the page: addresses, zone, role. */
+  /** Free-form facts for the fabric and the page: addresses, zone, role. */
   readonly facts: JsonObject
   readonly units: readonly Unit[]
   readonly kept?: readonly Kept[]
-  /** What is on its disk when the world begins, synced. */
+  /** The initial contents of its disk, already synced. */
   readonly disk?: Readonly<Record<string, unknown>>
   /** Without one, it cannot be re-imaged. */
   readonly image?: MachineImage
   readonly fsyncMicros: Micros
-  /** From when it is there, which most are from the beginning of the world, until init starts the units. */
+  /** The delay from the host's creation, usually at time 0, until init starts the units. */
   readonly startMicros: Micros
-  /** From restart until init starts the units. */
+  /** The delay from a restart until init starts the units. */
   readonly bootMicros: Micros
   /** A virtual machine: its hypervisor tells the fabric when it is switched off or on, with {@link PowerChanged}. */
   readonly virtual?: true
-  /** It starts out removed, and a `Change` can launch it any number of times, each time with a new disk. */
+  /** It starts out removed, and a `HostChange` can launch it any number of times, each time with a new disk. */
   readonly spare?: true
 }
 
@@ -308,14 +330,20 @@ export interface PowerChanged extends Body {
 /** The network as the kernel sees it. `net/` provides it. */
 export interface Fabric {
   initial(hosts: readonly HostSpec[]): State
-  /** Applies a replicated input; false where the input is not the fabric's. */
+  /** Applies a replicated input. Returns false if it is not a fabric input. */
   input(state: State, body: Body): boolean
-  /** A host has been added to the world: it takes the next number. */
+  /** Adds a host, with the next host number. */
   join(state: State, spec: HostSpec): void
-  /** The names under one of which a message that is addressed to a host only is bound there, the first that somebody has; none where it is no such message, or where the host's own memory (`stack`) says that it is to be asked first, by `refuse`. */
+  /**
+   * The binding names to try, in order, for a message addressed to a host rather than a process. Empty for other
+   * messages, or if the host's `stack` must first process the message in `refuse`.
+   */
   bindingsOf(host: HostId, state: State, body: Body, stack: State): readonly string[]
-  /** A live host answers for an addressee that is not there (a closed port, an ended process), or passes on what is meant for another host. */
+  /**
+   * Handles a message with no receiver on a live host. It rejects one for a closed port or an exited process, and
+   * forwards one for another host.
+   */
   refuse(stack: Context, event: Event): void
-  /** A process of a live host ended: its peers learn what the operating system tells them. */
+  /** Cleans up after a process exits on a live host, and notifies its peers as the operating system would. */
   ended(stack: Context, state: State): void
 }

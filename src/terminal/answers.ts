@@ -26,12 +26,15 @@ import { add, change, endProcess, processesMax, shellOf, speak, take, wake } fro
 export type Patience = Body & { readonly type: "terminal/patience" | "terminal/again"; readonly flow: number }
 
 const requestTimeout = seconds(64)
-/** client-go sends a request that was answered with Retry-After again at most ten times. */
+/** client-go retries a response with Retry-After at most ten times. */
 const attemptsMax = 11
-/** A text of 200 documents, a thousand Pods deleted and waited for, or a watch of some days; then the command ends with a word. */
+/**
+ * Enough for a manifest of 200 documents, deleting and waiting for a thousand Pods, or a watch of several days. Beyond
+ * it the command fails with an error.
+ */
 const resultsMax = 10_000
 
-/** Drives the programs of a machine that talk to others. */
+/** The flow driver for a machine's network programs. */
 export function driverOf(machine: Machine): FlowDriver<Ask | NetworkAsk, TerminalState> {
   const driver: FlowDriver<Ask | NetworkAsk, TerminalState> = {
     bodies: Object.fromEntries(Object.entries(machine.programs).map(([name, { run }]) => [name, run])),
@@ -50,7 +53,7 @@ export function driverOf(machine: Machine): FlowDriver<Ask | NetworkAsk, Termina
   return driver
 }
 
-/** Gives a program what it waits for. */
+/** Resumes a program with the result that it is waiting for. */
 export const answer = ({ driver, state, context }: Terminal, flow: number, result: unknown): void =>
   resume(driver, state, context, flow, result)
 
@@ -119,7 +122,7 @@ function readInput({ state }: Terminal, flow: number): { readonly now: string | 
   return "later"
 }
 
-/** A command hands on what it reads, as far as there is something; it is woken when there is more. */
+/** Forwards a command's available input. The command is woken when there is more. */
 export function sendTyped(at: Terminal, flow: number): void {
   const calling = at.state.calls.get(flow)
   if (calling?.prompting) {
@@ -136,7 +139,10 @@ export function sendTyped(at: Terminal, flow: number): void {
   else change(at.state, calling.process, { hungry: true })
 }
 
-/** Ctrl-C where a line speaks with a terminal elsewhere is for what runs there. False where there is none, or where the last one was not answered: then it ends the line. */
+/**
+ * Forwards Ctrl-C to the remote terminal that a line is connected to. Returns false if there is none, or if the
+ * previous Ctrl-C got no response; the line should then be interrupted locally.
+ */
 export function passInterrupt(at: Terminal, run: string): boolean {
   const [flow, calling] =
     [...at.state.calls.entries()].find(
@@ -154,7 +160,7 @@ export function passInterrupt(at: Terminal, run: string): boolean {
   return true
 }
 
-/** What the machine itself knows and does. */
+/** Handles the requests that the machine serves locally. */
 function answerHere(
   at: Terminal,
   flow: number,
@@ -215,7 +221,7 @@ function answerHere(
   }
 }
 
-/** Each is a process that works for the one that asked, and has nothing to read. */
+/** Runs each command as a child process of the requester, with empty input. */
 function runTogether(
   at: Terminal,
   parent: number,
@@ -244,7 +250,7 @@ function runTogether(
   return "later"
 }
 
-/** What kubectl remembers lies beside the files: it is no text, and nobody lists it. */
+/** kubectl's cache is stored outside the file system, because it is not text and should not be listed. */
 const cacheKey = (key: string): string => `kubectl-cache/${key}`
 
 function send(at: Terminal, flow: number, request: Request, how: "call" | "stream", attempts: number): void {
@@ -284,21 +290,21 @@ function listen(at: Terminal, flow: number, within: number): { readonly now: Tol
   return "later"
 }
 
-/** Gives a command that listens what its watch has told. */
+/** Resumes a command that is waiting for its watch with these items. */
 export function hand(at: Terminal, flow: number, told: Told): void {
   at.context.cancel(`patience/${flow}`)
   note(at.state, flow, { listening: false })
   answer(at, flow, told)
 }
 
-/** Gives a command items of its stream, or keeps them until it asks. */
+/** Delivers stream items to a command, or buffers them until it requests them. */
 export function tell(at: Terminal, flow: number, items: readonly unknown[]): void {
   const calling = at.state.calls.get(flow)
   if (calling?.listening) hand(at, flow, items as Told)
   else if (calling) note(at.state, flow, { told: deepFreeze([...calling.told, ...items]) })
 }
 
-/** Only a line that someone typed into a shell on the laptop has a page that can download for it. */
+/** Only a line that a user typed into a shell on the laptop has a page that can download for it. */
 function canDownload({ state, context }: Terminal, name: string): boolean {
   const run = state.runs.get(name)
   const isTyped = run?.shell !== undefined && run.by === undefined && !run.closed

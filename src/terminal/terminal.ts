@@ -18,12 +18,12 @@ import { serveSsh, sessionLineEnded } from "./sshd.ts"
 import { pasteHints } from "./paste-hint.ts"
 import { add, endLine, endProcess, interrupt, shellOf, wakeReaders, type Wake } from "./processes.ts"
 
-/** So many lines may run at once, and so many shells are kept. */
+/** The limits on running lines and on saved shells. */
 const runsMax = 100
 const shellsMax = 50
-/** So many lines are remembered. */
+/** The length of the history. */
 const enteredMax = 500
-/** So much may be typed before anybody reads it. */
+/** The limit on unread typed input, in characters. */
 const typedMax = 1_000_000
 
 /** The exit code of `timeout`. */
@@ -31,7 +31,7 @@ const timedOut = 124
 
 type Line = Extract<TerminalInput, { readonly type: "terminal/line" }>
 
-/** The terminal of a machine: lines run in shells, and talk to others over the network. */
+/** A machine's terminal. It runs lines in shells, and its commands use the network. */
 export function terminalOn(machine: Machine): Program {
   const driver = driverOf(machine)
   const terminal: Program<TerminalState> = {
@@ -60,7 +60,7 @@ function handle(at: Terminal, body: Body): void {
   const heard = hearNetwork(at, body)
   if (heard) return answer(at, heard.flow, heard.result)
   const deliveries = receive(at.context, at.state.net, body) ?? []
-  // Whoever learns of a broken connection by its failed call must not send on it again.
+  // Handle broken connections first, so that a program whose call failed does not reuse the connection.
   for (const delivery of deliveries) if (delivery.type === "broken") disconnect(at.state, delivery.connection)
   for (const delivery of deliveries)
     if ("tag" in delivery) hear(at, delivery.tag as number, delivery)
@@ -112,7 +112,7 @@ function enter(at: Terminal, { run, line, stdin, shell, by }: Line): void {
   begin(at, run, line)
 }
 
-/** More of a line is to come, as a shell says with "> ". */
+/** Prompts with "> " for the rest of an incomplete line. */
 function ask(at: Terminal, run: string, begun: string): void {
   const record = at.state.runs.get(run)
   if (record) at.state.runs.set(run, Object.freeze({ ...record, begun }))
@@ -154,7 +154,7 @@ function begin(at: Terminal, run: string, line: string): void {
   goOn(at, number)
 }
 
-/** A text for who reads, or the end of what is typed. A line that goes on takes it first. */
+/** Handles typed text, or end of input. An incomplete line gets it first. */
 function typed(at: Terminal, run: string, text: string | null): void {
   const record = at.state.runs.get(run)
   if (!record || record.closed) return
@@ -172,7 +172,7 @@ function goesOn(at: Terminal, run: string, begun: string, text: string | null): 
   begin(at, run, line)
 }
 
-/** The editor of a line was closed: the file is written, or kubectl goes on. */
+/** Handles a closed editor by writing the file or resuming kubectl. */
 function edited(at: Terminal, run: string, text: string | null): void {
   for (const [number, { run: own, parent, doing }] of at.state.processes.clone().entries()) {
     if (own !== run) continue
@@ -191,7 +191,7 @@ function edited(at: Terminal, run: string, text: string | null): void {
   }
 }
 
-/** The page has the text of a URL that a command of the line waits for, or has given up. */
+/** Resumes the command that is waiting for a download, with its text or a failure. */
 function downloaded(at: Terminal, run: string, text: string | null): void {
   const isWaiting = ([, { process, downloading }]: readonly [number, Calling]): boolean =>
     downloading === true && at.state.processes.get(process)?.run === run

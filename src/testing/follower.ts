@@ -13,7 +13,7 @@ import { World } from "../sim/world.ts"
 import { etcd } from "../etcd/etcd.ts"
 import type { Asked } from "./scripted-server.ts"
 
-/** A process that sends what it is told to, and follows Leases with an informer if it is configured to. */
+/** The state of a test process that sends scripted requests and, if configured, watches Leases with an informer. */
 interface FollowerState {
   readonly net: Sockets
   readonly client: ApiClient
@@ -25,7 +25,7 @@ interface FollowerState {
 export interface Answered {
   readonly at: Micros
   readonly n: number
-  /** The status, or why there is none. */
+  /** The HTTP status, or the code of a network error. */
   readonly said: number | string
   readonly body: Json
 }
@@ -88,7 +88,10 @@ const follower: Program<FollowerState> = {
 const followerHost = 2 as HostId
 const writerHost = 3 as HostId
 
-/** A control plane of etcd and API server, and two more hosts of the rack: one follows, one writes. Server and follower may be other programs than the usual ones. */
+/**
+ * A control plane of etcd and an API server, and two more hosts in the rack: one watches, one writes. The server and
+ * watcher programs can be replaced.
+ */
 export class FollowerWorld {
   readonly world: World
   #asked = 0
@@ -147,14 +150,14 @@ export class FollowerWorld {
     this.run(seconds(4))
   }
 
-  /** Has the writer send a request now; gives its number. */
+  /** Makes the writer send a request now. Returns its number. */
   ask(request: Ask, asker: Asker = admin): number {
     const n = ++this.#asked
     this.world.input(actorId(writerHost, 1), deepFreeze({ type: "ask", n, ask: request, asker }) as Body)
     return n
   }
 
-  /** Tells the follower's process something. */
+  /** Sends an input to the watching process. */
   tell(body: Body): void {
     this.world.input(actorId(followerHost, 1), deepFreeze(body))
   }
@@ -192,14 +195,14 @@ export class FollowerWorld {
     return this.answers.find((answer) => answer.n === n)
   }
 
-  /** Asks and runs until there is an answer. */
+  /** Sends a request and runs until it is answered. */
   object(request: Ask): ApiObject {
     const n = this.ask(request)
     for (let i = 0; i < 100 && !this.answer(n); i++) this.run(millis(100))
     return this.answer(n)?.body as unknown as ApiObject
   }
 
-  /** What a scripted server was asked. */
+  /** The requests that a scripted server has received. */
   get asked(): readonly Asked[] {
     const server = this.world.kernels[0]?.hosts[0]?.actors.find((actor) => actor?.name === "kube-apiserver")
     return (server?.state as { readonly asked: Table<number, Asked> } | undefined)?.asked.values() ?? []

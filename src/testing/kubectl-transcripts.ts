@@ -12,7 +12,7 @@ import type { HttpRequest } from "../net/http.ts"
 import { ApiWorld } from "./apiserver.ts"
 import { sharedText } from "./tables.ts"
 
-/** One command of a recording of the real kubectl, with what it said. */
+/** One command from a recording of the real kubectl, with its output. */
 export interface Step {
   readonly id: string
   readonly scene: string
@@ -35,7 +35,7 @@ export interface Transcripts {
   readonly steps: readonly Step[]
 }
 
-/** The recording, or undefined where it is not on this machine. */
+/** The recording, or undefined if it is not on this machine. */
 export function readTranscripts(): Transcripts | undefined {
   const text = sharedText("transcripts/kubectl-1.36.json")
   return text === undefined ? undefined : (JSON.parse(text) as Transcripts)
@@ -43,11 +43,13 @@ export function readTranscripts(): Transcripts | undefined {
 
 const bySetup = "?fieldManager=setup"
 
-/** An API server that holds the recording's fixed state, and kubectl before it, in the recording's folder. */
+/**
+ * An API server that holds the recording's fixed state, and a kubectl that runs against it with the recording's files.
+ */
 export class Recorded {
   readonly #world = new ApiWorld({ strict: false })
   readonly #files: Readonly<Record<string, string>>
-  /** As commands have left it. */
+  /** The kubeconfig, as modified by the commands so far. */
   #kubeconfig = JSON.stringify(recordersConfig)
 
   constructor({ objects, requests, files }: Transcripts) {
@@ -128,9 +130,12 @@ const hidden: readonly (readonly [mark: string, shape: string])[] = [
   ["<age>", "(?:(?:\\d+[smhdy])+|<invalid>)"],
 ]
 
-/** Whether a text is the recorded one, where the recorder wrote placeholders anything of their shape, in tables with runs of spaces made three. */
+/**
+ * Whether output matches the recording. A placeholder matches any value of its form, and runs of spaces in tables count
+ * as three.
+ */
 export function agrees(said: string, recorded: string): boolean {
-  // The real one has no section for what is not simulated, and no word about it.
+  // The real kubectl has no section or warnings about fields that are not simulated.
   const bare = said.replaceAll(/^Not Simulated:\n(?:  .*\n)+|^Warning: .* not simulated(?: yet)?: .*\n/gm, "")
   const [lines, expected] = [bare.split("\n"), recorded.split("\n")]
   return (

@@ -1,4 +1,5 @@
-// `npm run check`: types, lint, import directions, dead code. Says what it did, and shows output only of what failed.
+// `npm run check`: types, lint, import directions and dead code. Prints each check's result, and the output of those
+// that fail.
 import { spawnSync } from "node:child_process"
 import { fileURLToPath } from "node:url"
 import { generate } from "./generate/generate.ts"
@@ -11,7 +12,7 @@ const checks = [
   { title: "dead code", command: "knip", options: ["--treat-config-hints-as-errors"] },
 ]
 
-/** Runs every check, also after one failed, and counts. */
+/** Runs every check, even after a failure, and counts the results. */
 export function check(): { passed: number; failed: number } {
   generate()
   let failed = 0

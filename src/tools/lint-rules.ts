@@ -1,4 +1,4 @@
-// What oxlint's own rules cannot say about the rooms below bridge/, where a world must be a function of its inputs.
+// Custom oxlint rules for the modules below bridge/, where a world must be a function of its inputs.
 
 interface Node {
   readonly type: string
@@ -9,7 +9,7 @@ interface Context {
 }
 type Visitor = Record<string, (node: Node) => void>
 
-/** Promises resume when the browser pleases; simulated work waits by messages, timers and flows. */
+/** The browser decides when a promise resumes, so simulated work must wait with messages, timers and flows. */
 function noAsync(context: Context): Visitor {
   const report = (node: Node) =>
     context.report({ node, message: "No async code below bridge/: use a message, a timer or a flow." })
@@ -44,7 +44,10 @@ function noPower(context: Context): Visitor {
 
 const declares = /^(Import|Export|TS|Function|Class|Variable|EmptyStatement)/
 
-/** A module only declares: what runs on import, or lives between calls, is state that no checkpoint holds. */
+/**
+ * A module may only contain declarations. Import side effects and mutable module variables would be state that no
+ * checkpoint contains.
+ */
 function onlyDeclarations(context: Context): Visitor {
   return {
     Program(program) {

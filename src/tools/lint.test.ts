@@ -4,7 +4,7 @@ import { tmpdir } from "node:os"
 import { dirname, join, resolve } from "node:path"
 import { afterAll, expect, test } from "vitest"
 
-// A small tree of its own under the project's lint rules, each file with what they must or must not refuse.
+// A small source tree under the project's lint rules. Each file has something that they must reject or accept.
 const tree = mkdtempSync(join(tmpdir(), "orrery-lint-"))
 afterAll(() => rmSync(tree, { recursive: true }))
 for (const name of [
@@ -64,7 +64,7 @@ const allowed = {
   "src/sim/exact.ts": "export const [a, b] = [2 ** 32, 2n ** 64n]\n",
 }
 
-test("lint refuses the ambient world below bridge/, and nowhere else", () => {
+test("lint rejects clocks, randomness and other ambient state below bridge/, and nowhere else", () => {
   ambient.forEach((expression, i) => write(`src/sim/ambient-${i}.ts`, `export const violation = () => ${expression}\n`))
   write("src/sim/statement.ts", "[1].sort()\n")
   write("src/sim/variable.ts", "export let count = 0\n")
@@ -83,7 +83,7 @@ test("lint refuses the ambient world below bridge/, and nowhere else", () => {
   for (const path of Object.keys(allowed)) expect(codes(path)).toEqual([])
 })
 
-test("import directions refuse upward, sideways, roundabout and foreign imports, of types too", () => {
+test("the import rules reject upward, sideways, circular and unknown-module imports, including type imports", () => {
   const value = "export const value = 1\nexport type Value = number\n"
   rmSync(join(tree, "src"), { recursive: true, force: true })
   const importing = (...from: string[]) =>

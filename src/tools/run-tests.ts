@@ -1,4 +1,4 @@
-// `npm test`: the checks, the tests beside the code, the browser tests; then one closing line, `N passed, M failed, K skipped`.
+// `npm test`: runs the checks, the unit tests and the browser tests, then prints `N passed, M failed, K skipped`.
 import { spawnSync } from "node:child_process"
 import { mkdirSync, readFileSync, rmSync } from "node:fs"
 import { resolve } from "node:path"
@@ -47,7 +47,10 @@ interface PlaywrightReport {
   stats: { expected: number; unexpected: number; flaky: number; skipped: number }
 }
 
-/** Runs a test tool and reads its report. A tool that fails without a failed test (it did not start, say) counts as one. */
+/**
+ * Runs a test tool and reads its report. If the tool fails without a failed test, such as by not starting, that counts
+ * as one failure.
+ */
 function suite<Report>(command: string, options: string[], reportPath: string, read: (report: Report) => Count): Count {
   rmSync(reportPath, { force: true })
   const { status } = spawnSync(command, options, {

@@ -1,5 +1,5 @@
-// What a build has besides the page: the script that embeds clusters in other pages, with its types; the embedded page in classic scripts, for
-// frames in a sandbox; and the service worker, which knows every file. `vite.config.ts` has it as a plugin.
+// A Vite plugin, used by `vite.config.ts`, that builds the rest of the site: the embed script with its types, the
+// embedded page as classic scripts for sandboxed frames, and the service worker with its list of files.
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs"
 import { join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
@@ -30,7 +30,7 @@ export function site(): Plugin {
       const { version, files } = offlineManifestOf(readSite(folder))
       write("sw.js", await serviceWorkerFor(version, files))
     },
-    // While the page is being changed the script that embeds it is made whenever it is asked for.
+    // The development server builds the embed script on each request.
     configureServer: ({ middlewares }) => {
       middlewares.use(
         "/course",
@@ -70,10 +70,13 @@ async function scenarioArchive(): Promise<SiteFiles> {
   return archiveFiles()
 }
 
-/** The script that a page embeds clusters with. */
+/** The script that other pages load to embed clusters. */
 export const embedScript = (): Promise<string> => classic(join(root, "src/embed/loader.ts"))
 
-/** A module with all that it imports as one classic script: modules are loaded only from an origin, or where the server allows it, which many do not. */
+/**
+ * Bundles a module and its imports into one classic script. Modules load only from the same origin or with CORS, which
+ * many servers do not allow.
+ */
 async function classic(entry: string, plugins: readonly Plugin[] = []): Promise<string> {
   const built = await build({
     root,
@@ -98,7 +101,10 @@ async function classic(entry: string, plugins: readonly Plugin[] = []): Promise<
   return script.code
 }
 
-/** The document of a frame that has no origin. It shares the style and the engine of the build; fonts would need an origin, so the usual letters are in the style. */
+/**
+ * Writes the document for a frame without an origin. It shares the build's styles and engine. Font files would need an
+ * origin, so the Latin fonts are inlined in the stylesheet.
+ */
 async function writeSandboxed(folder: string, write: (name: string, text: string) => void): Promise<void> {
   const assets = readdirSync(join(folder, "assets"))
   const asset = (name: string): Buffer => readFileSync(join(folder, "assets", name))
@@ -132,7 +138,7 @@ async function writeSandboxed(folder: string, write: (name: string, text: string
   )
 }
 
-/** Leaves out what the sandbox has from elsewhere, or never: styles, and the editor for large screens. */
+/** Leaves out the styles, which the sandboxed frame loads separately, and the Monaco editor, which it never uses. */
 const lean: Plugin = {
   name: "lean",
   enforce: "pre",
@@ -142,6 +148,6 @@ const lean: Plugin = {
   },
 }
 
-/** The script of the service worker of one build. */
+/** The service worker script for one build. */
 export const serviceWorkerFor = async (version: string, files: OfflineManifest["files"]): Promise<string> =>
   `${offlineManifestLine({ version, files })}\n${await classic(join(root, "src/ui/offline/worker.ts"))}`

@@ -96,7 +96,7 @@ export const coreDns: Program<CoreDnsState> = {
 const isSynced = ({ services, slices, namespaces }: CoreDnsState): boolean =>
   [services, slices, namespaces].every(({ synced }) => synced)
 
-/** What the plugins `ready` and `health` report. */
+/** The state that the `ready` and `health` plugins report. */
 export const knowsNames = (state: CoreDnsState): boolean => state.corefile.ready && isSynced(state)
 export const isHealthy = ({ corefile }: CoreDnsState): boolean => corefile.health
 
@@ -121,7 +121,10 @@ function serve(state: CoreDnsState, context: Context, corefile: Corefile): void 
   probeForLoops(resolverOf(state, context))
 }
 
-/** The real plugin has a timer. To keep an idle cluster quiet, this one looks at the first query or watch bookmark after its interval. */
+/**
+ * The real plugin uses a timer. To keep an idle cluster quiet, this one checks on the first query or watch bookmark
+ * after its interval.
+ */
 function reloadIfDue(state: CoreDnsState, context: Context): void {
   const { config, corefile } = state
   if (context.now < state.checkedAt + (corefile.reloadMicros ?? Infinity)) return

@@ -1,4 +1,4 @@
-// The life of a query: from a client or the loop plugin, through the plugins and upstream servers, to its answer.
+// Query handling: from a client or the loop plugin, through the plugins and upstream servers, to the answer.
 import { deepFreeze } from "../../base/freeze.ts"
 import { Table } from "../../base/table.ts"
 import { plus, seconds, type Micros } from "../../base/time.ts"
@@ -17,7 +17,7 @@ import type { Corefile, Forward, Server } from "./corefile.ts"
 import type { Zone } from "./records.ts"
 import { closest, inZones, normalName } from "./zones.ts"
 
-/** What brought a question: a UDP datagram or a TCP connection. */
+/** The transport of a query: a UDP datagram or a TCP connection. */
 type Carrier = Datagram | IncomingProtocol
 
 interface Query {
@@ -33,7 +33,7 @@ interface Query {
 interface Forwarded {
   readonly query: Query
   readonly name: string
-  /** The one that was asked, followed by those still to try. */
+  /** The upstream server that was queried, followed by those still to try. */
   readonly upstreams: Forward["upstreams"]
 }
 
@@ -45,7 +45,7 @@ export interface Queries {
   nextId: number
 }
 
-/** What a query needs of the running process. */
+/** The parts of the running process that a query needs. */
 export interface Resolver {
   readonly context: Context
   readonly config: ProcessConfig
@@ -83,7 +83,7 @@ export function hearQueries(resolver: Resolver, body: Body): boolean {
   return true
 }
 
-/** The loop plugin asks its own server for a random name, and sees whether the query comes back. */
+/** The loop plugin queries its own server for a random name and checks whether the query comes back. */
 export function probeForLoops(resolver: Resolver): void {
   const { context, corefile, queries } = resolver
   queries.probes.clear()
@@ -132,7 +132,7 @@ function onQuestion(resolver: Resolver, carrier: Carrier, question: Question): v
   else resolve(resolver, query, question.name)
 }
 
-/** `name` is the question's, or the target of its alias. */
+/** `name` is the queried name, or the target of its alias. */
 function resolve(resolver: Resolver, query: Query, name: string): void {
   const server = query.alias ? serverFor(resolver.corefile, query.server.port, name) : query.server
   if (!server) return complete(resolver, query, emptyAnswer(query.question, "REFUSED"))

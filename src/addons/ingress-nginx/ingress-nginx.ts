@@ -30,11 +30,11 @@ import { routeOf, type Ingress, type Route } from "./routes.ts"
 
 type Get = ProcessAsk & Extract<PortAsk, { readonly type: "container/get" }>
 
-/** A request on its way to a Pod, for whom it was asked. */
+/** A client request that is being proxied to a Pod. */
 interface Passing {
   readonly asked: Get
   readonly route: Route
-  /** Endpoints that did not answer. */
+  /** Endpoints that did not respond. */
   readonly tried: readonly string[]
 }
 
@@ -52,7 +52,7 @@ interface IngressState {
   /** The certificate warnings that were logged last. */
   warnings?: readonly string[]
   next: number
-  /** A fault makes its health check fail. */
+  /** Whether an injected fault makes the health check fail. */
   failing: boolean
   readonly passing: Table<number, Passing>
 }
@@ -61,18 +61,18 @@ const httpPort = 80
 const httpsPort = 443
 /** `--healthz-port` */
 const healthPort = 10254
-/** nginx's `proxy_connect_timeout`, and how many endpoints it tries. */
+/** nginx's `proxy_connect_timeout`, and the maximum number of endpoints to try. */
 const connectMax = seconds(5)
 const triesMax = 3
-/** How often it looks whether Ingresses show its addresses. */
+/** Interval between updates of the addresses in each Ingress's status. */
 const statusPeriod = seconds(60)
-/** The Service of its own Pods: their addresses are those at which it can be reached. */
+/** The controller's own Service. Its endpoints are the addresses at which the controller is reachable. */
 const ownService = "ingress-nginx/ingress-nginx-controller"
 const controllerName = "k8s.io/ingress-nginx"
 
 /**
- * ingress-nginx, the usual ingress controller: without one an Ingress is a wish that nobody reads. It follows Ingresses, Services and their
- * endpoints, and sends each request straight to a Pod, past the Service's own address, as the real one does.
+ * The ingress-nginx controller. An Ingress has no effect without a controller. It watches Ingresses, Services and their
+ * endpoints, and like the real one proxies each request directly to a Pod, bypassing the cluster IP.
  *
  * https://kubernetes.github.io/ingress-nginx/how-it-works/
  */
@@ -177,7 +177,7 @@ function handshake(state: IngressState, context: Context, serverName: string): N
   return { certificate: usual?.ok ? usual.value : fakeCertificate(context.epochMicros + state.startedAt) }
 }
 
-/** What the backend gets besides the path and the host. */
+/** The request fields forwarded to the backend, besides the path and the host. */
 const forwarded = ({ method = "GET", headers, body, tls, passage, client }: Get): Partial<WebRequest> => ({
   method,
   headers: { ...headers, "x-forwarded-for": passage?.client ?? client, "x-forwarded-proto": tls ? "https" : "http" },
@@ -219,7 +219,7 @@ function onAsk(state: IngressState, context: Context, asked: ProcessAsk): void {
   send(state, context, number)
 }
 
-/** Those of the classes that are its own, or that name it in the old way. */
+/** The Ingresses whose class belongs to this controller, by `ingressClassName` or the legacy annotation. */
 function ownIngresses({ ingresses, classes }: IngressState): readonly Ingress[] {
   const own = objectsOf<ClassObject>(classes)
     .filter(({ spec }) => spec?.controller === controllerName)
@@ -231,7 +231,7 @@ function ownIngresses({ ingresses, classes }: IngressState): readonly Ingress[] 
 
 type ClassObject = Ingress & { readonly spec?: { readonly controller?: string } }
 
-/** Sends a request to the next endpoint in turn that was not tried yet. */
+/** Sends a request to the next untried endpoint, round robin. */
 function send(state: IngressState, context: Context, number: number): void {
   const passing = state.passing.get(number)
   if (!passing) return
@@ -274,7 +274,7 @@ function backendsOf({ services, slices }: IngressState, name: string, port: numb
   return (service && endpointsOf(service, objectsOf<EndpointSlice>(slices), port)) ?? []
 }
 
-/** Nobody answered there: somebody else is asked. */
+/** Retries with another endpoint after one failed to respond. */
 function passOn(state: IngressState, context: Context, number: number): void {
   context.cancel(`late/${number}`)
   const passing = state.passing.get(number)
@@ -313,7 +313,7 @@ const addressesOf = (state: IngressState): readonly { readonly ip: string }[] =>
     .sort()
     .map((ip) => ({ ip }))
 
-/** Ingresses that do not show where the controller can be reached. */
+/** The Ingresses whose status does not list the controller's current addresses. */
 function wantAddresses(state: IngressState): readonly Ingress[] {
   const text = JSON.stringify(addressesOf(state))
   return ownIngresses(state).filter(({ status }) => JSON.stringify(status?.loadBalancer?.ingress ?? []) !== text)

@@ -30,7 +30,7 @@ interface KindnetState {
   networkPolicies?: PolicyController
 }
 
-/** It looks so often whether its routes are still there. */
+/** Interval between checks that the routes still exist. */
 const lookPeriod = seconds(10)
 
 /** Every node's agent watches every Node, so sending each heartbeat to all of them would cost the square of their number. */
@@ -48,9 +48,9 @@ type Node = ApiObject & {
 }
 
 /**
- * The agent of the Pod network, one on each machine: it keeps a route to every node's block of Pod addresses by way of that node, as kind's
- * kindnetd does. Woken by Nodes that come, go or get a block, and by who changes the table. Its routes stay when it ends.
- * It also enforces NetworkPolicies.
+ * The Pod network agent that runs on each machine. Like kind's kindnetd, it maintains a route to each node's Pod CIDR
+ * via that node. It wakes when a Node is added, removed or assigned a CIDR, and when the routing table changes. Its
+ * routes remain after it exits. It also enforces NetworkPolicies.
  */
 export const kindnetd: Program<KindnetState> = {
   name: "kindnetd",
@@ -100,12 +100,12 @@ const gainsRange =
   ({ object, before }: Change): boolean =>
     object?.metadata.name === name && (object as Node).spec?.podCIDR !== (before as Node | undefined)?.spec?.podCIDR
 
-/** Has the routes to these nodes' blocks go where they go now. */
+/** Updates the routes to the Pod CIDRs of the changed nodes. */
 export function mend(context: Context, changes: readonly Change[]): void {
   const moved = changes
     .map(({ object, before }) => ({ now: routeTo(object), earlier: routeTo(before) }))
     .filter(({ now, earlier }) => now?.to !== earlier?.to || now?.via !== earlier?.via)
-  // First all that are over: what one node had another one may have now.
+  // Remove all stale routes first, because a CIDR may have moved to another node.
   for (const { earlier } of moved) if (earlier) removeRoute(context, earlier.to)
   for (const { now } of moved) if (now) setRoute(context, fromHere(context, now))
 }
@@ -118,10 +118,10 @@ function setAll({ nodes }: KindnetState, context: Context): void {
   setRoutes(context, [...others, ...routes.map((route) => fromHere(context, route))])
 }
 
-/** The way from other machines to a node's block; undefined as long as it has no block or no address. */
+/** The route from other machines to a node's Pod CIDR, or undefined while the node has no CIDR or no address. */
 const routeTo = (node: ApiObject | undefined): Route | undefined => node && routeOf(node as Node)
 
-// Each machine asks for the same nodes.
+// Memoized because every machine computes this for the same nodes.
 const routeOf = derived(({ spec, status }: Node): Route | undefined => {
   const via = status?.addresses?.find(({ type }) => type === "InternalIP")?.address
   return spec?.podCIDR === undefined || via === undefined
@@ -132,5 +132,5 @@ const routeOf = derived(({ spec, status }: Node): Route | undefined => {
 const fromHere = (context: Context, route: Route): Route =>
   route.via === ownAddress(context) ? { to: route.to, device: "cni0" } : route
 
-/** Blocks of Pod addresses are a node's 256 addresses: what else is in the table is not the agent's. */
+/** A Pod CIDR is a /24. Other routes in the table do not belong to the agent. */
 const isBlock = (to: string): boolean => to.endsWith("/24")

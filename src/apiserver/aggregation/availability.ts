@@ -76,7 +76,7 @@ function check({ caches }: ApiServerState, { spec }: ApiService): Availability {
       "MissingEndpoints",
       `endpointslices for ${subject} have no addresses with port name ${goQuote(portName)}`,
     )
-  // The API server answers for metrics-server. No other extension API server exists.
+  // The API server itself stands in for metrics-server. No other extension API server exists.
   return spec.group === metricsGroup
     ? { status: "True", reason: "Passed", message: "all checks passed" }
     : { status: "Unknown", reason: notSimulatedReason, message: "extension API servers are not simulated" }

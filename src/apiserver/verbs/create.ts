@@ -18,14 +18,14 @@ import { draftFrom, fillForCreate } from "../system-fields.ts"
 import { write } from "../write.ts"
 import { podLimitWarnings, whyTooManyPods } from "../pod-limit.ts"
 
-/** How often a generated name that is taken is drawn anew (KEP-4420). */
+/** Maximum attempts to generate a name that is not taken (KEP-4420). */
 const namesMax = 8
 
 /** POST to a collection. */
 export function* create(exchange: Exchange): Asking<Answer | Status> {
   const { resource } = exchange
   const { defined } = resource.kind
-  // A real server waits two seconds, too, so that others come to know the kind.
+  // A real server also waits two seconds, so that other servers learn of the new kind.
   if (defined && (yield* instantNow()) < defined.youngUntil) yield { type: "sleep", micros: seconds(2) }
   const body = decodeObject(exchange)
   if (isFailure(body)) return body
@@ -44,7 +44,7 @@ export function* create(exchange: Exchange): Asking<Answer | Status> {
   }
 }
 
-/** A body made into what will be stored: named, admitted, prepared, validated. */
+/** Turns a body into the object to store: names, admits, prepares and validates it. */
 export function* newObject(exchange: Exchange, body: ApiObject, owners: Owners = "track"): Asking<ApiObject | Status> {
   const { server, resource, info, warnings } = exchange
   const { kind } = resource
@@ -106,7 +106,7 @@ export function* newObject(exchange: Exchange, body: ApiObject, owners: Owners =
     ...(yield* podLimitWarnings(exchange, draft)),
     ...notSimulatedWarnings(kind, draft, undefined, exchange.config.firstRelease),
   )
-  // Upstream it is the store that says so, and in a dry run nobody asks it.
+  // Upstream's storage layer raises this error, and a dry run never reaches it.
   if (metadata.resourceVersion && !exchange.dryRun)
     return failure(500, undefined, "resourceVersion should not be set on objects to be created")
   return draft

@@ -11,7 +11,7 @@ import { closeNamespace, holdsContent } from "../namespace-deletion.ts"
 import { definitionsPrefix, objectKey, serve, type Resource } from "../resources.ts"
 import { write, type Change, type Outcome } from "../write.ts"
 
-/** Kinds whose deletion answers with the object instead of a Status (ReturnDeletedObject). */
+/** Kinds whose deletion returns the object instead of a Status (ReturnDeletedObject). */
 const returned = [
   "Pod",
   "Namespace",
@@ -24,7 +24,7 @@ const returned = [
   "PodSecurityPolicy",
 ]
 
-/** DELETE of an object: at once, or marked and left to its grace period and finalizers. */
+/** DELETE of an object: removes it immediately, or marks it to wait for its grace period and finalizers. */
 export function* remove(exchange: Exchange): Asking<Answer | Status> {
   const { resource, info } = exchange
   const options = deleteOptions(exchange)
@@ -37,7 +37,7 @@ export function* remove(exchange: Exchange): Asking<Answer | Status> {
   return ok(deleted(resource.name, info.name, object.metadata.uid), exchange)
 }
 
-/** Deletes one object, or marks it as going. */
+/** Deletes one object, or marks it as terminating. */
 export function* removeObject(
   exchange: Exchange,
   key: string,
@@ -55,7 +55,7 @@ export function* removeObject(
   })
 }
 
-/** Upstream: rest.BeforeDelete, which calls the resource by its kind. */
+/** Upstream: rest.BeforeDelete, whose messages name the kind instead of the resource. */
 function whyPreconditionFails(
   {
     resource: {
@@ -97,7 +97,8 @@ function changeOf({ resource, config }: Exchange, options: DeleteOptions, curren
   // In profile 1, a request cannot lengthen a terminationGracePeriodSeconds of 0.
   const requested = config.firstRelease ? undefined : options.gracePeriodSeconds
   const grace = markGraceful(draft, options, resource.kind.gracePeriodSeconds(current, requested), now)
-  // One that nothing holds any more was to be gone at once: its server ended between marking and removing it. (Upstream waits for the next update.)
+  // With no finalizers and a grace period of 0, the object should be gone: its server died between marking and removing
+  // it. Upstream waits for the next update.
   if (grace === "pending")
     return pending || current.metadata.deletionGracePeriodSeconds !== 0 ? { type: "keep" } : { type: "remove" }
   if (grace === "marked")
@@ -111,7 +112,10 @@ function changeOf({ resource, config }: Exchange, options: DeleteOptions, curren
 
 const isDefinition = ({ prefix }: Resource): boolean => prefix === definitionsPrefix
 
-/** Marks an object whose kind ends gracefully; an object that is going already can only go sooner. "none" where there is no grace. */
+/**
+ * Marks an object for graceful deletion. The grace period of a terminating object can only be shortened. Returns "none"
+ * if no grace period applies.
+ */
 function markGraceful(
   { metadata }: ApiObject,
   options: DeleteOptions,
@@ -133,7 +137,8 @@ function markGraceful(
     return "marked"
   }
   if (usual === undefined) return "none"
-  // The kind says 0 for what need not wait, whatever is asked: a Pod that was never scheduled, or has ended.
+  // The kind returns 0 for objects that never wait, whatever was requested: a Pod that was never scheduled or has
+  // finished.
   const seconds = usual === 0 ? 0 : (asked ?? usual)
   metadata.deletionTimestamp = later(now, seconds)
   metadata.deletionGracePeriodSeconds = seconds
@@ -141,7 +146,7 @@ function markGraceful(
   return "marked"
 }
 
-/** Marks an object that only its finalizers hold. */
+/** Marks an object that waits only for its finalizers. */
 function markAtOnce({ metadata }: ApiObject, now: Instant): void {
   if (metadata.deletionGracePeriodSeconds === undefined && metadata.generation) metadata.generation++
   const old = metadata.deletionTimestamp === undefined ? undefined : parseInstant(metadata.deletionTimestamp)
@@ -154,7 +159,10 @@ const later = (at: Instant, seconds: number): string => formatTime(instant(at + 
 const orphan = "orphan"
 const foreground = "foregroundDeletion"
 
-/** The finalizers by which the garbage collector learns what is to become of dependents; without a wish they stay as they are. */
+/**
+ * The finalizers that tell the garbage collector what to do with dependents. Without a propagation policy they are
+ * unchanged.
+ */
 function finalizersFor({ propagationPolicy, orphanDependents }: DeleteOptions, old: readonly string[]): string[] {
   const others = old.filter((finalizer) => finalizer !== orphan && finalizer !== foreground)
   if (propagationPolicy === "Orphan" || orphanDependents === true) return [...others, orphan]

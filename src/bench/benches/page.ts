@@ -15,7 +15,7 @@ const dist = join(root, "dist")
 
 let built = false
 
-/** The product as it ships; built once for all figures. */
+/** Builds the production site, once for all benchmarks. */
 function build(): void {
   if (!built)
     execFileSync(process.execPath, [join(root, "node_modules/vite/bin/vite.js"), "build", "--logLevel", "error"], {
@@ -37,7 +37,7 @@ const loaderSize: Bench = {
   },
 }
 
-/** Opens the built page in a fresh browser context, and hands it over. */
+/** Opens the built page in a fresh browser context and passes it to `action`. */
 export async function withPage<T>(action: (page: Page, browser: Browser, url: string) => Promise<T>): Promise<T> {
   build()
   const server = await preview({ root, logLevel: "error", preview: { port: 0, open: false } })
@@ -118,7 +118,7 @@ const heartbeat: Bench = {
     }),
 }
 
-/** What a newcomer sees first: one Pod asks to be deleted, and another one takes its place. */
+/** The first interaction of a new visitor: deleting a Pod and seeing it replaced. */
 const replacement: Bench = {
   id: "first-replacement",
   title: 'Click on "Delete Pod" to replacement drawn',
@@ -136,7 +136,10 @@ const replacement: Bench = {
     }),
 }
 
-/** Runs in the page. Grants the wish, and gives the milliseconds until a Pod is drawn that was not there, and until it is ready. */
+/**
+ * Runs in the page. Clicks the suggested action, and returns the milliseconds until a new Pod is drawn and until it is
+ * ready.
+ */
 const replacedAfter = (): Promise<{ readonly drawn: number; readonly ready: number }> =>
   new Promise((resolve) => {
     const pods = (): readonly HTMLElement[] => [
@@ -162,7 +165,7 @@ interface TraceEvent {
   readonly pid: number
   readonly ts: number
   readonly dur?: number
-  /** Of which the thread ran: on a busy machine a task lasts longer than it works. */
+  /** The thread's CPU time. On a busy machine it is less than the task's duration. */
   readonly tdur?: number
   readonly args?: { readonly data?: { readonly url?: string }; readonly name?: string }
 }
@@ -175,7 +178,8 @@ const longestTask: Bench = {
   run: () =>
     withPage(async (page, browser, url) => {
       await firstHeartbeat(page, url)
-      // Monaco comes once the reader rests, and holds the page up for longer than anything of ours: the figure is of the time after it.
+      // Monaco loads when the user is idle, and blocks the page for longer than any of our code. Measure only after it
+      // has loaded.
       await page.getByTestId("monaco").locator(".view-lines").waitFor({ timeout: 60_000 })
       await page.waitForTimeout(1_500)
       return traceTasks(page, browser, url)
@@ -217,7 +221,7 @@ async function traceTasks(page: Page, browser: Browser, url: string): Promise<Aw
   }
 }
 
-/** A Deployment of a thousand Pods, of which the default cluster can hold a third: the rest waits in the tray. */
+/** A Deployment of a thousand Pods. The default cluster fits a third of them, and the rest stay Pending. */
 const thousand = `${JSON.stringify(web(1_000, "nginx:1.27", false))}\n`
 
 const panned: Bench = {
@@ -227,7 +231,7 @@ const panned: Bench = {
   aim: { atMost: 50 },
   run: () =>
     withPage(async (page, browser, url) => {
-      // Monaco's own load is not ours: the draft is there before it, and it has loaded before anything is traced.
+      // Exclude Monaco's own loading: store the draft beforehand, and start tracing only after Monaco has loaded.
       await page.addInitScript((text) => localStorage.setItem("orrery.draft", text), thousand)
       await firstHeartbeat(page, url)
       await page.getByTestId("monaco").locator(".view-lines").waitFor({ timeout: 60_000 })
@@ -260,7 +264,7 @@ const panned: Bench = {
     }),
 }
 
-/** Drags the diagram to and fro for so long; gives the milliseconds from frame to frame. */
+/** Drags the diagram back and forth for `millis`. Returns the frame intervals in milliseconds. */
 async function panFor(page: Page, millis: number): Promise<readonly number[]> {
   await page.evaluate(() => {
     const frames: number[] = []
@@ -285,10 +289,10 @@ async function panFor(page: Page, millis: number): Promise<readonly number[]> {
   return page.evaluate(() => (window as unknown as { readonly frames: readonly number[] }).frames)
 }
 
-/** Tracing itself holds up the page when it begins. */
+/** Starting a trace briefly blocks the page. */
 const settleMillis = 1_000
 
-/** How long each main-thread task took in which a function of our scripts ran. */
+/** The duration of each main-thread task that ran a function from our scripts. */
 function tasksOfOurs(
   events: readonly TraceEvent[],
   url: string,

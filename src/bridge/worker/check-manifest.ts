@@ -16,9 +16,9 @@ import { standIn } from "../../containers/images/index.ts"
 import type { Checked, CheckedDocument, CheckedProblem } from "../../protocol/protocol.ts"
 
 /**
- * What a text would meet if it were played, where it is a scenario, or else applied to an empty cluster that knows these kinds: whether it is YAML, whether its kinds are known, and what the kinds'
- * own structure, defaults and rules say of each object, in Kubernetes' words. What the server looks up (namespaces that are not there, immutable
- * fields of what is there already) it says itself when the text is applied.
+ * Validates a scenario, or a manifest as if it were applied to an empty cluster with these kinds. It checks the YAML
+ * syntax, the kinds, and each object's schema, defaults and validation rules, with Kubernetes' own messages. Checks
+ * that need cluster state (missing namespaces, immutable fields) are left to the API server.
  */
 export function checkText(
   text: string,
@@ -39,14 +39,14 @@ export function checkText(
   }
 }
 
-/** A scenario is no object of a cluster: it is judged by whoever plays it. */
+/** A scenario is not an API object, so the scenario parser validates it. */
 function checkScenario(
   text: string,
   files: Readonly<Record<string, string>>,
   { value, line }: YamlDocument,
 ): CheckedDocument {
   const read = readScenario(text, (name) => (Object.hasOwn(files, name) ? files[name] : undefined))
-  // What has no field has its place from the reader.
+  // A problem without a field path uses the parser's position.
   const problems =
     "problems" in read
       ? read.problems.map(({ path, message, ...at }) => ({ ...error(path, message), ...(path === "" ? { at } : {}) }))
@@ -76,14 +76,14 @@ function checkDocument({ value, line, twice }: YamlDocument, index: number, regi
   return { index, line, kind: textAt(object, "kind"), name: nameOf(object), problems: problems.slice(0, problemsMax) }
 }
 
-/** More of one document nobody reads. */
+/** The most problems reported per document. */
 const problemsMax = 100
 
 const error = (path: string, message: string): CheckedProblem => ({ path, message, severity: "error" })
 const warning = (path: string, message: string): CheckedProblem => ({ path, message, severity: "warning" })
 const info = (path: string, message: string): CheckedProblem => ({ path, message, severity: "info" })
 
-/** The objects of a list (`kind: List`), each with its place, or the one that is none. */
+/** The items of a `kind: List` with their paths, or else the value itself. */
 function itemsOf(value: Json): readonly { readonly item: Json; readonly path: string }[] {
   const items = isObject(value) ? value["items"] : undefined
   if (!isObject(value) || !Array.isArray(items) || !textAt(value, "kind").endsWith("List"))
@@ -114,7 +114,7 @@ function problemsOf(value: Json, registry: Registry): readonly CheckedProblem[] 
 /** The field of a type error, without indexes, as Go writes it: "…into Go struct field PodSpec.spec.containers of type…". */
 const typePath = (message: string): string => /Go struct field \w+\.(\S+) of type/.exec(message)?.[1] ?? ""
 
-/** What the kind's defaults leave for its rules to refuse, and what it warns of. */
+/** Applies the kind's defaults, then returns its validation errors and warnings. */
 function ruled(kind: Kind, object: ApiObject): readonly CheckedProblem[] {
   const draft = draftOf(object)
   if (kind.namespaced) draft.metadata.namespace ??= "default"

@@ -41,7 +41,7 @@ it("exits with 1 when a goal fails, and with 0 when a solution meets the goals",
   expect({ code: solved.code, why: solved.told.verdicts.map(({ why }) => why) }).toEqual({ code: 0, why: ["", ""] })
 })
 
-it("a seed that fails has a link that leads to the moment at which its goal did", async () => {
+it("gives a failing seed a link to the time at which its goal failed", async () => {
   const { told } = await run(pathOf("zone-loss.yaml"), "--from", "7")
   const recorded = await readRecorded(told.verdicts[0]?.link ?? "")
   if (!recorded.ok) throw new Error(recorded.error)
@@ -54,7 +54,7 @@ it("a seed that fails has a link that leads to the moment at which its goal did"
   })
 })
 
-it("a broken file is told by line and field, and nothing is played", async () => {
+it("reports an invalid file by line and field, and runs nothing", async () => {
   expect(await scenarioCommand.run(["run", pathOf("shop.yaml")])).toBe(2)
   expect(said).toEqual([expect.stringMatching(/shop\.yaml:\d+:1: the file must contain exactly one YAML document$/)])
   expect(await scenarioCommand.run(["run", "nowhere.yaml"])).toBe(2)
@@ -73,7 +73,7 @@ function written(spec: string, cluster = "{profile: 3}"): string {
   return join(place, "own.yaml")
 }
 
-it("a cue whose command fails is told by its line, also a hidden one", async () => {
+it("reports the line of a step whose command fails, even if the step is hidden", async () => {
   await scenarioCommand.run([
     "run",
     written("timeline: [{name: typo, at: 1s, reveal: Never, do: {delete: deployment/wbe}}]"),

@@ -116,7 +116,7 @@ interface Opened {
   readonly fileWarnings: readonly string[]
 }
 
-/** Reads the files; or tells what is wrong with them, a line each. */
+/** Reads the scenario and solution files, or returns their problems, one per line. */
 function open({ file, solution }: Pick<Asked, "file" | "solution">): Opened | readonly string[] {
   try {
     const read = readScenario(textOf(file), besides(file))
@@ -136,14 +136,14 @@ function open({ file, solution }: Pick<Asked, "file" | "solution">): Opened | re
   }
 }
 
-/** Throws in words where it can't be read. */
+/** Throws a readable error if the file cannot be read. */
 function textOf(file: string): string {
   const read = readFileAt(".", file)
   if (typeof read !== "string") throw new Error(`${file}: ${read.problem}`)
   return read
 }
 
-/** Files beside that one. */
+/** Reads files from the same directory as `file`. */
 const besides =
   (file: string) =>
   (name: string): string | undefined => {
@@ -156,7 +156,7 @@ interface Verdict {
   readonly verdict: string
   readonly points: number
   readonly pointsMax: number
-  /** Of simulated time. */
+  /** In simulated time. */
   readonly seconds: number
   readonly goals: readonly {
     readonly name: string
@@ -166,9 +166,9 @@ interface Verdict {
     readonly why: string
   }[]
   readonly why: string
-  /** Of cues that could not be done. */
+  /** The errors of steps that failed. */
   readonly problems?: readonly string[]
-  /** Opens the page at the moment to look at. */
+  /** Opens the page at the time of the failure. */
   readonly link?: string
 }
 
@@ -183,7 +183,7 @@ async function play(
   if (!json) console.log(`${"SEED".padEnd(11)}${"VERDICT".padEnd(9)}${"POINTS".padEnd(9)}${"TIME".padEnd(10)}WHY`)
   for (let seed = first; seed < first + seeds; seed++) {
     const performed = theatre.play(script, seed)
-    // What did not occur on every seed is chance, not a mistake in the file.
+    // A warning that does not occur on every seed is due to chance, not a mistake in the file.
     suspected = (suspected ?? performed.warnings).filter(({ path }) =>
       performed.warnings.some((each) => each.path === path),
     )
@@ -226,7 +226,7 @@ function warningLines(warnings: readonly Problem[], scenario: string, solution: 
   return warnings.map((warning) => warningText(warning, own, solved))
 }
 
-/** What cues complained of, each with its place in the one of these files that has it. */
+/** The errors of failed steps, each with its position in the file that defines the step. */
 const cueProblems = ({ play: { cues } }: Performed, files: readonly string[]): readonly string[] =>
   cues
     .filter(({ problem }) => problem !== "")
@@ -264,7 +264,7 @@ function verdictOf(seed: number, { play, until }: Performed): Verdict {
 const lineOf = ({ seed, verdict, points, pointsMax, seconds, why }: Verdict): string =>
   `${String(seed).padEnd(11)}${verdict.padEnd(9)}${`${points}/${pointsMax}`.padEnd(9)}${formatDuration((Math.round(seconds) * 1e6) as Micros).padEnd(10)}${why.replaceAll(/\s+/g, " ")}`.trimEnd()
 
-/** The history up to the moment to look at: where the first goal failed, or the end. */
+/** The recording up to the first goal failure, or to the end. */
 function savedOf({ play: { goals }, until, recording }: Performed): Saved {
   const failures = goals.flatMap(({ state, decidedAt }) =>
     state === "failed" && decidedAt !== undefined ? [decidedAt] : [],
@@ -272,7 +272,7 @@ function savedOf({ play: { goals }, until, recording }: Performed): Saved {
   return savedAt(recording, Math.max(recording.inputs.at(-1)?.at ?? 0, Math.min(...failures, until)) as Micros)
 }
 
-/** Adds what another engine needs to check its replay. */
+/** Adds the outcomes that another engine needs to check its replay. */
 function withOutcomes(saved: Saved, { recording }: Performed): Saved {
   const world = replay(recording, saved.now)
   const kernel = "error" in world ? undefined : world.kernels[0]

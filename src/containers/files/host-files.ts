@@ -4,7 +4,7 @@ import { nodeResolver } from "../../net/resolver.ts"
 import type { Context } from "../../sim/types.ts"
 import type { View } from "./filesystem.ts"
 
-/** What the machines themselves ask: a name server of the datacenter, which is not simulated and never answers. */
+/** The nodes' own resolv.conf. It names a datacenter name server, which is not simulated and never responds. */
 export const nodeResolvConf = `nameserver ${nodeResolver}\n`
 
 export const systemFiles = memoised((hostName): Readonly<Record<string, string>> => ({

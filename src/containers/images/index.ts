@@ -8,12 +8,12 @@ import { parseReference, type Reference } from "./reference.ts"
 import { usualPorts, type StandInRule } from "./stand-in-ports.ts"
 import { standIn as standInFor } from "./stand-in.ts"
 
-/** What a registry says to a name. */
+/** The result of looking up an image in the registry. */
 export type Found =
   | { readonly type: "image"; readonly image: Image; readonly standIn?: StandInRule; readonly declared?: DeclaredImage }
   | { readonly type: Missing }
 
-/** There is no such tag or repository; or the image is for another system. */
+/** The tag or repository does not exist, or the image is for another platform. */
 export type Missing = "no tag" | "no repository" | "no platform"
 
 /** Registries that serve another one's images. */
@@ -30,8 +30,8 @@ const referenceOf = (name: string): Reference | undefined => {
 }
 
 /**
- * Looks a name up. A declared or described repository has exactly its tags, and Docker's library has exactly the known
- * repositories. Any other repository gets a stand-in.
+ * Looks up an image. A declared or catalogued repository has exactly its listed tags, and Docker's library has exactly
+ * the known repositories. Any other repository gets a stand-in.
  */
 export function findImage(
   reference: Reference,
@@ -95,7 +95,7 @@ export function standIn(image: string): boolean {
   return found?.type === "image" && found.standIn !== undefined
 }
 
-/** Why a list of declarations is invalid, starting with the place in the list; undefined if it is valid. */
+/** The first error in a list of declarations, prefixed with its index. Undefined if the list is valid. */
 export function problemOfDeclarations(
   declarations: readonly DeclaredImage[],
   firstRelease: boolean,

@@ -3,10 +3,10 @@ import { component, flagOf } from "./component.ts"
 
 const storeOf = /^https:\/\/([\d.]+):2379$/
 
-/** Asks the store that its `--etcd-servers` names, and serves metrics.k8s.io where its `--runtime-config` says so. */
+/** Connects to the etcd in `--etcd-servers`, and serves metrics.k8s.io if `--runtime-config` enables it. */
 export const kubeApiServer = component("kube-apiserver", /^v1\.3\d\.\d{1,2}$/, 27_700_000, (process) => {
   const address = storeOf.exec(flagOf(process, "etcd-servers") ?? "")?.[1] ?? "127.0.0.1"
-  // By the machine's own address, it is the same one.
+  // Without `etcd`, it connects to the machine's own address, which reaches the same member.
   return {
     ...(address === "127.0.0.1" ? {} : { etcd: [address] }),
     metrics: flagOf(process, "runtime-config") === "metrics.k8s.io/v1beta1=true",

@@ -3,7 +3,7 @@ import { imageIn, kubeletRuntime } from "../runtime/records.ts"
 import { findImage, type Found } from "./index.ts"
 import { parseReference } from "./reference.ts"
 
-/** The image of that name on this node. A declared one came with its declaration when it was pulled. */
+/** Looks up a pulled image on this node. A declared image's declaration is stored when it is pulled. */
 export function pulledImage(
   { disk, firstRelease }: Pick<Context, "disk" | "firstRelease">,
   name: string,

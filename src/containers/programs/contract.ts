@@ -22,35 +22,38 @@ import { metered } from "../resources/metered.ts"
 import type { SystemName } from "./userland.ts"
 import { fileClock, systemFiles } from "../files/host-files.ts"
 
-/** What a container's process is started with. Data. */
+/** The configuration of a container's process, as plain data. */
 export interface ProcessConfig {
-  /** The container's identity: under it the exit code is left for a runtime that was away. */
+  /** The container's ID. The exit code is stored under it, in case the runtime is down. */
   readonly container: string
   /** The image as its Pod names it. */
   readonly image: string
   readonly argv: readonly string[]
   readonly env: Readonly<Record<string, string>>
-  /** Where its commands begin. */
+  /** The working directory. */
   readonly directory: string
   /** The address that the containers of the Pod share. */
   readonly address: string
   readonly ports: readonly number[]
-  /** What it sees of volumes. */
+  /** Its volume mounts. */
   readonly mounts: readonly Mount[]
-  /** Whether commands and a shell are in its image, and which ones beside the usual. */
+  /** Whether its image has a shell and the common commands, and which additional commands it has. */
   readonly commands: boolean
   readonly extra: readonly string[]
   readonly system?: SystemName
   /** The files that come with its image, by path. */
   readonly files: Readonly<Record<string, string>>
-  /** Set where its standard input is open for whoever attaches to it. */
+  /** Set if its standard input is open for attached clients. */
   readonly reads?: StandardInput
   readonly security?: ProcessSecurity
   /** Set if the image's entrypoint script started it. */
   readonly viaEntrypoint?: true
 }
 
-/** A kubelet asks a process of its node, or, with a passage, somebody asks its port over the network; the answer is an {@link Outcome}. Local calls are one event each way. */
+/**
+ * A request to a container's process, either from its node's kubelet or, if it has `passage`, over the network. The
+ * response is an {@link Outcome}. A local call takes one event each way.
+ */
 export type ProcessAsk = Body & { readonly from: ActorId; readonly tag: string; readonly passage?: Passage } & (
     | ExecAsk
     | AttachAsk
@@ -58,7 +61,10 @@ export type ProcessAsk = Body & { readonly from: ActorId; readonly tag: string; 
     | InputAsk
   )
 
-/** Runs a command in the container; after its time it is ended and the answer is "late". In a session the asker is told what it says as it says it. */
+/**
+ * Runs a command in the container. On timeout it is killed and the result is "late". With a session, output is streamed
+ * to the caller.
+ */
 export interface ExecAsk {
   readonly type: "container/exec"
   readonly argv: readonly string[]
@@ -66,26 +72,34 @@ export interface ExecAsk {
   readonly session?: Session
 }
 
-/** Whether an execution reads what the asker sends it, and whether that comes from a terminal. */
+/** Whether an exec reads stdin from the caller, and whether that is a terminal. */
 export interface Session {
   readonly stdin: boolean
   readonly tty: boolean
 }
 
-/** The standard input of a container's own process; `once`: it ends when the first who attached to it leaves. */
+/** The standard input of a container's main process. With `once`, it closes when the first attached client leaves. */
 export type StandardInput = { readonly stdin: boolean; readonly tty: boolean; readonly once: boolean }
 
-/** Joins the asker with the container's own process, until one of them ends: it is told what that says, and may give it something to read. */
+/**
+ * Attaches the caller to the container's main process until either ends. The caller receives its output and may send it
+ * input.
+ */
 export interface AttachAsk {
   readonly type: "container/attach"
 }
 
-/** For the session of the same asker and tag: more of its standard input, and whether that is all; or that nobody listens any more, which ends it. */
+/**
+ * For the session with the same caller and tag: more stdin (`over` marks its end), or a hangup, which ends the session.
+ */
 export type InputAsk =
   | { readonly type: "container/input"; readonly text: string; readonly over: boolean }
   | { readonly type: "container/hangup" }
 
-/** Asked of whoever listens on a port of an address; see net/local.ts. `health`: over gRPC, by its health checking protocol. */
+/**
+ * A request to the process that listens on an address and port; see net/local.ts. "container/health" is a gRPC health
+ * check.
+ */
 export type PortAsk = { readonly binding: string } & (
   | TlsHello
   | { readonly type: "container/health" }
@@ -93,10 +107,10 @@ export type PortAsk = { readonly binding: string } & (
   | ProtocolRequest
 )
 
-/** The name under which a process has a port of its Pod's address. */
+/** The binding name for a port of a Pod's address. */
 export const portBinding = (address: string, port: number | "*"): string => `tcp/${address}:${port}`
 
-/** Takes a port of the Pod's address; false if it is in use or the process may not have it. */
+/** Binds a port of the Pod's address. Returns false if it is in use or not permitted. */
 export const bindPort = (
   context: Context,
   { address, security }: Pick<ProcessConfig, "address" | "security">,
@@ -104,8 +118,9 @@ export const bindPort = (
 ): boolean => mayBind(security, port) && context.bind(portBinding(address, port))
 
 /**
- * What came of it: an exit code, an HTTP status, or nobody listens. Where it is steady, the process would answer the same until it says
- * {@link AnswersChanged}: whoever asks again and again need not, as long as the process lives and is not frozen.
+ * The result of a request, such as an exit code, an HTTP response or a refused connection. `steady` means that the
+ * result stays the same until the process sends {@link AnswersChanged}, so a poller can skip requests while the process
+ * is alive and not frozen.
  */
 export interface Outcome extends Body {
   readonly type: "container/outcome"
@@ -121,7 +136,7 @@ export interface Outcome extends Body {
     | ProtocolReply
 }
 
-/** A process tells whoever watches that its steady answers do not hold any more. */
+/** Notifies watchers that a process's steady results are no longer valid. */
 export interface AnswersChanged extends LocalNews {
   readonly type: "answers/changed"
   readonly actor: ActorId
@@ -130,7 +145,7 @@ export interface AnswersChanged extends LocalNews {
 export const isProcessAsk = (body: Body): body is ProcessAsk =>
   body.type.startsWith("container/") && body.type !== "container/outcome"
 
-/** Whom an execution is for, as the runs of a container keep it. */
+/** The caller of an exec, as stored with its run. */
 export type Asker = Pick<ProcessAsk, "from" | "tag"> & Omit<ExecAsk, "type" | "argv">
 
 export const askerOf = ({ from, tag, timeoutMicros, session }: ExecAsk & Pick<ProcessAsk, "from" | "tag">): Asker => ({
@@ -140,7 +155,7 @@ export const askerOf = ({ from, tag, timeoutMicros, session }: ExecAsk & Pick<Pr
   ...(session ? { session } : {}),
 })
 
-/** Answers whoever asked: a kubelet on the same host, or somebody over the network. */
+/** Responds to a request from the local kubelet or from the network. */
 export function answerAsk(
   context: Context,
   { from, tag, passage }: Pick<ProcessAsk, "from" | "tag" | "passage">,
@@ -180,14 +195,14 @@ const viewOf = (context: Context, { container, mounts, files, security }: Holder
   ...(security?.owners ? { directories: Object.keys(security.owners).filter((path) => !(path in files)) } : {}),
 })
 
-/** The files that the container's process sees. */
+/** The container's file system. */
 export function filesOf(context: Context, process: Holder): FileSystem {
   const view = viewOf(context, process)
   const files = process.security ? guarded(fileSystem(view), view, process.security) : fileSystem(view)
   return context.firstRelease ? files : metered(files, context, process)
 }
 
-/** The text of one of them; undefined where there is none, or the process may not read it. */
+/** Reads one of the container's files. Undefined if it does not exist or the process may not read it. */
 export function fileOf(context: Context, process: Holder, path: string): string | undefined {
   const view = viewOf(context, process)
   return !process.security || mayRead(view, process.security, path) ? readFile(view, path) : undefined
@@ -195,17 +210,17 @@ export function fileOf(context: Context, process: Holder, path: string): string 
 
 type Attached = Pick<ProcessAsk, "from" | "tag">
 
-/** Who is joined with a container's own process. */
+/** The clients attached to a container's main process. */
 export const attachedTo = ({ disk }: Context, container: string): readonly Attached[] =>
   (disk.read(attachedKey(container)) as readonly Attached[] | undefined) ?? []
 
-/** Something was said by a container whose log is followed. */
+/** Sent when a container whose log is being followed writes output. */
 export interface LogGrown extends LocalNews {
   readonly type: "log/grown"
   readonly container: string
 }
 
-/** Says something on the process's output: it goes to the container's log, and to who follows it. */
+/** Writes process output to the container's log and its attached clients, and notifies log followers. */
 export function say(context: Context, { container }: Pick<ProcessConfig, "container">, text: string): void {
   appendLog(context.disk, container, text, context.now)
   for (const asker of attachedTo(context, container))

@@ -23,20 +23,20 @@ import type { Ping } from "./commands/contract.ts"
 import { filesOf, type Outcome, type ProcessConfig } from "./contract.ts"
 import { sayEnd, type Asked, type End, type Ended, type Wish } from "./request-results.ts"
 
-/** What a command of a run asks of the network. Frozen. */
+/** A command's network request in progress. Frozen. */
 export interface Request extends Asked {
   readonly startedAt: Micros
-  /** Names that are still to be asked for, the present one first; empty when the address is known. */
+  /** The names still to query, starting with the current one. Empty once the address is known. */
   readonly candidates: readonly string[]
-  /** How often the present name was asked for, and the number of the question. */
+  /** The number of queries for the current name, and the latest query's ID. */
   readonly tries: number
   readonly question: number
 }
 
-/** What a request needs of its process: the source address, and the files that configure the resolver. */
+/** The process settings that a request needs: the source address, and the files that configure the resolver. */
 export type Requester = Pick<ProcessConfig, "container" | "address" | "env" | "mounts" | "files">
 
-/** Linux gives an opening up after some two minutes. */
+/** Linux gives up on a connection attempt after about two minutes. */
 const connectMicros = seconds(130)
 
 interface RequestTimer extends Body {
@@ -45,7 +45,7 @@ interface RequestTimer extends Body {
   readonly question: number
 }
 
-/** Whether an event's body is about a request of a run; and of which. */
+/** The run whose request an event belongs to, if any. */
 export function runOf(body: Body): number | undefined {
   if (body.type === "request/dns" || body.type === "request/late") return (body as RequestTimer).run
   if (
@@ -62,10 +62,10 @@ export function runOf(body: Body): number | undefined {
   return tag.startsWith("request/") ? Number(tag.slice("request/".length)) : undefined
 }
 
-/** More than a name can take: 33 candidates, three servers, two tries each. */
+/** More than one lookup can need: 33 candidates, three servers, two attempts each. */
 const questionsPerRun = 1_000
 
-/** Begins a request: the address is known, or is asked for. */
+/** Starts a request, resolving its host first if necessary. */
 export function beginRequest(context: Context, config: Requester, run: number, wish: Wish): Request | Ended {
   const files = filesOf(context, config)
   const known =
@@ -89,7 +89,7 @@ export function beginRequest(context: Context, config: Requester, run: number, w
   return ask(context, config, run, { ...request, candidates: names })
 }
 
-/** An address stays what it is; the Pod's own names are in /etc/hosts. */
+/** Resolves a host without DNS: an IP address, the Pod's own names, or an entry in /etc/hosts. */
 function addressOf({ address, env }: Requester, files: FileSystem, host: string): string | undefined {
   if (host === "localhost" || host.startsWith("127.") || host === env["HOSTNAME"]) return address
   return parseAddress(host)?.family === 4 ? host : inHosts(files.read("/etc/hosts") ?? "", host)
@@ -102,20 +102,20 @@ const late = (context: Context, run: number, question: number, micros: number): 
     { type: "request/late", run, question } as Body,
   )
 
-/** The name servers that are asked, in turn. */
+/** The name servers to query, in turn. */
 function serversOf({ wish }: Request, files: FileSystem): readonly string[] {
   if (wish.type === "resolve" && wish.server) return [wish.server]
   const { servers } = parseResolvConf(files.read("/etc/resolv.conf") ?? "")
   return servers.length > 0 ? servers : ["127.0.0.1"]
 }
 
-/** The one that was asked last. */
+/** The name server that was queried last. */
 function serverOf(request: Request, files: FileSystem): string {
   const servers = serversOf(request, files)
   return servers[Math.max(0, request.tries - 1) % servers.length] ?? ""
 }
 
-/** Asks the name server for the present name. */
+/** Queries the name server for the current candidate name. */
 function ask(context: Context, config: Requester, run: number, request: Request): Request | Ended {
   const [name] = request.candidates
   if (name === undefined) return ended(context, config, request, { type: "unresolved", server: undefined })
@@ -131,7 +131,7 @@ function ask(context: Context, config: Requester, run: number, request: Request)
   return asked
 }
 
-/** Takes what is about a request; gives how it goes on, or what it came to. */
+/** Handles an event for a request. Returns the updated request, or its result. */
 export function hearRequest(
   context: Context,
   config: Requester,
@@ -174,13 +174,13 @@ export function hearRequest(
   return ended(context, config, request, { type: "got", result: (body as Outcome).result })
 }
 
-/** Nothing more is waited for. */
+/** Cancels a request's timers. */
 export function forget(context: Context, run: number): void {
   context.cancel(`dns/${run}`)
   context.cancel(`request/${run}`)
 }
 
-/** A server that says nothing is asked again; then all is given up, as musl and glibc do. */
+/** Retries after a DNS timeout, and gives up after all attempts, as musl and glibc do. */
 function unanswered(context: Context, config: Requester, run: number, request: Request): Request | Ended {
   if (request.tries < attempts * serversOf(request, filesOf(context, config)).length)
     return ask(context, config, run, request)
@@ -206,7 +206,10 @@ function answered(context: Context, config: Requester, run: number, request: Req
 const ended = (context: Context, config: Requester, request: Request, end: End): Ended =>
   sayEnd(request, end, { files: filesOf(context, config), waitedMicros: context.now - request.startedAt })
 
-/** Whoever has the address refuses what is for no port; a Service's has nobody. */
+/**
+ * Sends a ping. The host that has the address replies with a refusal, which counts as the echo. No host has a Service's
+ * address.
+ */
 function echo(
   context: Context,
   config: Requester,

@@ -72,7 +72,10 @@ export const certificateApproving: Controller = {
 const isUndecided = ({ status }: SigningRequest): boolean =>
   !status?.certificate && !status?.conditions?.some(({ type }) => type === "Approved" || type === "Denied")
 
-/** The permissions of which the requester needs one; none if the request is not for a kubelet's client certificate. */
+/**
+ * The permissions that authorize the request, any one of which is enough. Empty if it is not for a kubelet's client
+ * certificate.
+ */
 function permissionsFor({ spec }: SigningRequest): readonly Permission[] {
   if (spec.signerName !== kubeletClientSigner || !kubeletUsages.includes((spec.usages ?? []).toSorted().join()))
     return []

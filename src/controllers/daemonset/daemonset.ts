@@ -30,19 +30,19 @@ import { affinityTo, tolerationsOf, verdictOn } from "./placement.ts"
 import { fleetOf, labelsOf, manage, roll, statusOf, type Fleet, type Moves } from "./pods.ts"
 import { checkDaemonSetWrites } from "./invariants.ts"
 
-/** Pods made, and Pods deleted, in one go. */
+/** The most Pods to create, and to delete, in one reconcile. */
 const burst = 250
 const patienceFirst = seconds(1)
 const patienceMax = minutes(15)
 
-/** When failed Pods were last cleared away from a node, and how long to wait until the next time. */
+/** By node: when a failed Pod was last deleted, and the back-off before the next deletion. */
 type Failures = Readonly<Record<string, { readonly at: Micros; readonly wait: Micros }>>
 
 /**
- * The DaemonSet controller: a Pod on every node that its template fits, replaced node by node when the template changes (by maxSurge and
- * maxUnavailable; with OnDelete only where somebody deletes the old one), and the templates that it had as ControllerRevisions. Woken by
- * its DaemonSets, by changes of their Pods and revisions, by unmanaged ones that one of them selects, and by nodes that come or whose
- * labels or taints change, where that asks for a Pod or forbids one. A node that goes wakes nobody: its Pods do when they go.
+ * The DaemonSet controller: runs a Pod on every eligible node, and stores its templates as ControllerRevisions. A
+ * template change is rolled out by maxSurge and maxUnavailable, or with OnDelete as old Pods are deleted. Woken by
+ * changes to DaemonSets, their Pods and revisions, orphans that they select, and nodes whose addition, labels or taints
+ * change their eligibility. A node deletion wakes nothing; the deletion of its Pods does.
  */
 export const daemonSet: Controller = {
   name: "daemonset",
@@ -98,7 +98,7 @@ function wokenByNode({ key, object, before }: Seen, view: View): readonly string
   })
 }
 
-/** Writes the present template down before any Pod of it is made. */
+/** Creates a ControllerRevision for the current template, before any Pod uses it. */
 function remembered(set: DaemonSet, { old }: History, view: View): Plan {
   const post = snapshot(
     set,
@@ -141,7 +141,7 @@ function step(set: DaemonSet, history: History, fleet: Fleet, pods: readonly Pod
 
 const count = ({ create, remove }: Moves): number => create.length + remove.length
 
-/** Ready Pods become available, and failed ones are cleared away, by waiting. */
+/** Waits until a ready Pod becomes available or a failed Pod's back-off ends. */
 function nextLook(
   set: DaemonSet,
   fleet: Fleet,
@@ -165,7 +165,7 @@ function nextLook(
       }
 }
 
-/** Makes and deletes Pods; the status is told when they are seen, or when the server refuses. */
+/** Creates and deletes Pods. The status is updated once the cache shows them, or if a request is refused. */
 function move(
   set: DaemonSet,
   say: string,
@@ -205,7 +205,7 @@ function move(
 }
 
 function nextWait(known: Failures[string] | undefined, now: Micros): Micros {
-  // Who was well for twice the longest time begins anew.
+  // The back-off resets after twice its maximum without a failure.
   if (!known || now - known.at > 2 * patienceMax) return patienceFirst
   return Math.min(patienceMax, known.wait * 2) as Micros
 }

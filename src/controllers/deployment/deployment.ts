@@ -55,9 +55,9 @@ interface Rollout {
 }
 
 /**
- * The Deployment controller: one ReplicaSet for each template it had, the newest growing while the older ones shrink. Woken by its
- * Deployments, by changes of their ReplicaSets, by unmanaged ReplicaSets that one of them selects, and, where old Pods must be gone
- * before new ones come, by Pods that go.
+ * The Deployment controller: keeps one ReplicaSet per template, and scales the newest up while scaling the older ones
+ * down. Woken by changes to Deployments, their ReplicaSets and orphaned ReplicaSets that they select, and with the
+ * Recreate strategy by Pod deletions.
  */
 export const deployment: Controller = {
   name: "deployment",
@@ -93,7 +93,7 @@ export const deployment: Controller = {
   },
 }
 
-/** What is to be written down before anything moves: a pause, or the revision of a ReplicaSet that is there already. */
+/** The metadata to write before any scaling: a pause or resume condition, or the revision of an existing ReplicaSet. */
 function noteOf({ deployment: own, newSet, old, view }: Rollout): Plan | undefined {
   const paused = pauseNote(own, view.instant)
   if (paused)
@@ -142,13 +142,13 @@ function noteOf({ deployment: own, newSet, old, view }: Rollout): Plan | undefin
   )
 }
 
-/** The next step of the roll-out. */
+/** The next step of the rollout. */
 function step(rollout: Rollout): Plan {
   const { deployment: own, newSet, old, all, view } = rollout
   if (own.spec?.paused === true || wasScaled(own, all)) {
     const resizes = rescale(own, newSet, old)
     const history = own.spec?.paused === true ? outdated(own, old) : []
-    // Where sizes are right and only their annotations old, these are brought up to date.
+    // If no ReplicaSet needs scaling, update any stale size annotations.
     const stale =
       resizes.length > 0
         ? []
@@ -185,7 +185,7 @@ function step(rollout: Rollout): Plan {
   return conclude(rollout, [], status(), { history: isComplete(own, own.status ?? {}) ? outdated(own, old) : [] })
 }
 
-/** Whether Pods of old ReplicaSets still run: one that has ended does not count, whether it is still there or not. */
+/** Whether any Pod of an old ReplicaSet is still running. Terminated Pods do not count, even if they still exist. */
 function oldPodsRun({ old, view }: Rollout): boolean {
   const hasEnded = ({ status }: Pod): boolean => status?.phase === "Succeeded" || status?.phase === "Failed"
   return old.some((set) => {
@@ -198,7 +198,7 @@ function oldPodsRun({ old, view }: Rollout): boolean {
 function create({ deployment: own, old, view }: Rollout): Plan {
   const { name, size, revision, body } = freshSet(own, old)
   const { namespace } = own.metadata
-  // Somebody else has that name: another hash is tried.
+  // The name is taken, so try another hash.
   if (view.get("replicaSets", `${namespace}/${name}`))
     return write(
       own,
@@ -245,7 +245,7 @@ function create({ deployment: own, old, view }: Rollout): Plan {
 const hasSizes = (own: Deployment, { metadata }: ReplicaSet): boolean =>
   Object.entries(sizeAnnotations(own)).every(([key, value]) => metadata.annotations?.[key] === value)
 
-/** The step's writes, or the status alone, or the time at which the roll-out would be late. */
+/** Returns the step's writes, or else a status update, or else a wait until the progress deadline. */
 function conclude(
   { deployment: own, all, view }: Rollout,
   resizes: readonly Resize[],
@@ -290,7 +290,7 @@ function conclude(
       }
 }
 
-/** What is new in a status: that the roll-out is done, or late, or only counts. */
+/** The explanation key for a status update: complete, deadline exceeded, or only new counts. */
 function sayOfStatus(own: Deployment, status: Status): string {
   const [before, now] = [own.status, status].map((each) => conditionIn(each?.conditions, "Progressing")?.reason)
   if (now !== before && now === "ProgressDeadlineExceeded") return "deployment/late"

@@ -30,10 +30,10 @@ import { changesOf, manager, serviceLabel } from "./slices.ts"
 import { checkEndpointSliceWrites } from "./invariants.ts"
 
 /**
- * The EndpointSlice controller: where a Service's Pods can be reached, a hundred to a slice. Woken by Services; by Pods whose address,
- * readiness, deletion or labels change; by slices that somebody changes or deletes (upstream waits a second then); and by a node that
- * comes, for the Pods that are bound to it already. Other changes of nodes wake nobody: a Pod's zone is written down when its endpoint is.
- * For a Service without a selector, see mirroring.ts.
+ * The EndpointSlice controller: lists a Service's Pods in slices of up to 100 endpoints. Woken by Services, by changes
+ * to a Pod's address, readiness, deletion or labels, by changed or deleted slices (upstream waits a second for those),
+ * and by a new node that already has Pods. Other node changes are ignored: a Pod's zone is recorded when its endpoint
+ * is written. For a Service without a selector, see mirroring.ts.
  */
 export const endpointSlice: Controller = {
   name: "endpointslice",
@@ -67,7 +67,7 @@ export const endpointSlice: Controller = {
   },
 }
 
-/** The Service that a slice of this controller belongs to. */
+/** The key of a slice's Service, if this controller manages the slice. */
 export function serviceKeyOf(slice: Pick<EndpointSlice, "metadata"> | undefined): readonly string[] {
   const name = slice?.metadata.labels?.[serviceLabel]
   return slice && name && slice.metadata.labels?.[manager.label] === manager.name
@@ -116,7 +116,7 @@ function bringUpToDate(service: Service, pods: readonly Pod[], at: string | unde
 
 const stateOf = derived((endpoint: Endpoint): string => JSON.stringify([hashOf(endpoint), endpoint.conditions]))
 
-/** The endpoints that the changes add, or give other conditions. */
+/** The endpoints that the changes add or whose conditions they change. */
 function newEndpoints({ create, update, remove }: Changes, existing: readonly EndpointSlice[]): readonly Endpoint[] {
   const replaced = new Set([...update, ...remove].map(({ metadata }) => metadata.name))
   const before = existing.flatMap(({ metadata, endpoints = [] }) => (replaced.has(metadata.name) ? endpoints : []))
@@ -131,7 +131,7 @@ const filtersOf = derived<Service, Record<"listed" | "ready", (pods: readonly Po
 
 const isReady = ({ status }: Pod): boolean => conditionIn(status.conditions, "Ready")?.status === "True"
 
-/** The Pods for whose sake the slices change: new ones, or such as turned. */
+/** Describes the new or changed Pods, for an explanation. */
 function aboutNews(pods: readonly Pod[]): JsonObject {
   const turned = pods
     .slice(0, 5)
@@ -142,7 +142,10 @@ function aboutNews(pods: readonly Pod[]): JsonObject {
   return { news: turned.join(", "), ...(turned.length === 0 ? { context: "less" } : {}) }
 }
 
-/** Which addresses a Service has slices for. Those that came before dual stack do not say: then it is seen from their address. */
+/**
+ * A Service's address types. Services from before dual-stack have no ipFamilies, so the type is inferred from the
+ * cluster IP.
+ */
 export function addressTypes({ spec }: Service): readonly string[] {
   if (spec?.ipFamilies?.length) return spec.ipFamilies
   if (!spec?.clusterIP || spec.clusterIP === "None") return ["IPv4", "IPv6"]
@@ -151,7 +154,7 @@ export function addressTypes({ spec }: Service): readonly string[] {
 
 function writesOf({ create, update, remove }: Changes, service: Service, at: string | undefined): readonly Write[] {
   const { namespace = "", deletionTimestamp } = service.metadata
-  // A Service that goes takes its slices with it: the garbage collector would only have more to do.
+  // Create no slices for a Service that is being deleted, since the garbage collector would only have to delete them.
   const created = deletionTimestamp === undefined ? create : []
   const write = (method: "POST" | "PUT", path: string, slice: Draft): Write => ({
     method,

@@ -37,18 +37,18 @@ import {
 import { ended, track, withCondition, type Status } from "./tracking.ts"
 import { checkJobWrites } from "./invariants.ts"
 
-/** What is remembered of a Job's failures, and the Pods that are in that count already. */
+/** A Job's failure record, and the uids of the Pods that it already includes. */
 interface Memory extends Failures {
   readonly of: readonly string[]
 }
 
-/** Pods that have lost their Job are looked at under keys of their own. */
+/** The key prefix for Pods whose Job is gone. */
 const orphan = "orphan/"
 
 /**
- * The Job controller: runs Pods until enough have succeeded, or too many have failed, and counts each once: a Pod is kept by a finalizer until
- * its uid stands in the status. Woken by its Jobs, and, a second after the first of several, by changes of their Pods and of its own statuses;
- * by Pods that have lost their Job, which it lets go.
+ * The Job controller: runs Pods until enough have succeeded or too many have failed. A finalizer keeps each finished
+ * Pod until its uid is in the status, so that it is counted exactly once. Woken immediately by Job spec changes and by
+ * orphaned Pods, whose finalizer it removes. Changes to Pods and Job statuses are batched for one second.
  */
 export const job: Controller = {
   name: "job",
@@ -120,7 +120,9 @@ const release = ({ metadata: { namespace, name } }: Pod): Write => ({
   sees: { source: "pods", key: `${namespace}/${name}` },
 })
 
-/** One look at a Job: makes and deletes Pods, notes those that have ended, lets them go, and counts them. */
+/**
+ * One sync of a Job: creates and deletes Pods, records the finished ones, removes their finalizers, and counts them.
+ */
 function step(scene: Scene, view: View): Plan {
   const { job: own, active, now, pods, failures } = scene
   const { target, moves: wanted } = outcomeOf(scene)
@@ -175,11 +177,14 @@ function step(scene: Scene, view: View): Plan {
       remember,
       events,
     }
-  // One that is over only waits for its last Pods to go, which wakes it.
+  // A finishing Job only waits for its last Pods to terminate, which wakes it.
   return { ...(target ? settled : nextLook(scene, moves, view)), remember }
 }
 
-/** Pods that are made; or those that go, which are let go first where they do not count. */
+/**
+ * The batches of Pod writes: creations, or deletions. Pods that should not be counted have their finalizer removed
+ * first.
+ */
 function actions(
   { job: own, kept }: Scene,
   { create }: Moves,
@@ -205,7 +210,7 @@ function actions(
   return [made, free ? gone.filter(isTracked).map(release) : [], deletions].filter((stage) => stage.length > 0)
 }
 
-/** What is new about whether the Job is suspended. */
+/** The new Suspended condition, if the Job was just suspended or resumed. */
 function suspensionOf({ job: { spec, status }, now }: Scene): Condition | undefined {
   const known = status?.conditions?.find(({ type }) => type === "Suspended")?.status
   if (spec?.suspend)
@@ -222,7 +227,7 @@ function withSuspension(before: Status, suspension: Condition, now: Instant): St
   return { ...status, conditions, ...(suspension.status === "False" ? { startTime: formatTime(now) } : {}) }
 }
 
-/** What comes by waiting alone: the next try after a failure, or the Job's deadline. */
+/** Waits until the failure back-off ends or the Job's deadline expires. */
 function nextLook({ job: own, now }: Scene, { wait }: Moves, view: View): Plan {
   const deadline = deadlineOf(own) - now
   const rest = Math.min(wait > 0 ? wait : Infinity, deadline)
@@ -238,7 +243,7 @@ function nextLook({ job: own, now }: Scene, { wait }: Moves, view: View): Plan {
 
 const equal = (a: Status, b: Status): boolean => equalJson(a as unknown as Json, b as unknown as Json)
 
-/** Later ones of the same look come after answers that are not known yet: they name no revision. */
+/** Omits the resourceVersion, because later writes of the same sync cannot know the result of earlier ones. */
 function statusWrite(own: Job, status: Status): Write {
   const { namespace, name } = own.metadata
   const { resourceVersion: _, ...metadata } = own.metadata

@@ -26,7 +26,7 @@ import { byWorth, isActive, nextAvailability, type Ranked } from "./pods.ts"
 import { isCurrent, statusOf, type Status } from "./status.ts"
 import { checkReplicaSetWrites } from "./invariants.ts"
 
-/** Of which kind the owners are, where they are seen, and whose account speaks for them. */
+/** The kind that a controller instance manages, its informer, and its service account. */
 interface Owners {
   readonly kind: Managing
   readonly source: Source
@@ -46,15 +46,15 @@ const older: Owners = {
 
 const ownersLike = ({ kind }: ReplicaSet): Owners => (kind === older.kind.kind ? older : sets)
 
-/** Pods made or deleted in one go. */
+/** The most Pods to create or delete in one reconcile. */
 const burst = 500
 
 /**
- * The ReplicaSet controller: keeps as many Pods as are wanted, adopts what matches and has no controller, releases what matches no
- * longer. Woken by its ReplicaSets, by every change of a Pod of theirs, and by unmanaged Pods that one of them selects.
+ * The ReplicaSet controller: maintains the desired number of Pods, adopts matching orphans, and releases Pods that no
+ * longer match. Woken by changes to ReplicaSets, their Pods, and orphaned Pods that they select.
  */
 export const replicaSet: Controller = controllerOver("replicaset", sets)
-/** ReplicationControllers are its older form: the same controller runs over them, once more. */
+/** A second instance of the same controller manages the legacy ReplicationControllers. */
 export const replicationController: Controller = controllerOver("replicationcontroller", older)
 
 function controllerOver(name: string, { kind, source: own, account }: Owners): Controller {
@@ -98,7 +98,8 @@ function reconcile(key: string, view: View, source: Source): Plan {
   const next = status()
   const last = isCurrent(set, next) ? {} : { afterwards: statusWrite(set, next) }
   const surplus = active.length - (set.spec?.replicas ?? 1)
-  // Upstream expects a Pod that it was not let make for five minutes, and does nothing else meanwhile.
+  // After a terminating namespace refuses a create, upstream keeps expecting the Pod for five minutes and creates
+  // nothing meanwhile.
   const isFutile = surplus < 0 && view.memory(closedKey(key)) === true
   if (surplus !== 0 && !isFutile && set.metadata.deletionTimestamp === undefined) {
     const otherwise = { otherwise: statusWrite(set, status({ message: serverWords })) }
@@ -145,7 +146,7 @@ function grow(set: ReplicaSet, active: readonly Pod[]): Plan & { type: "write" }
   }
 }
 
-/** The template made a Pod; the server names it. */
+/** A Pod from the template. The API server generates its name. */
 function podOf(set: ReplicaSet): JsonObject {
   const { metadata: { labels, annotations, finalizers } = {}, spec } = set.spec?.template ?? {}
   return {
@@ -189,7 +190,7 @@ function shrink(set: ReplicaSet, active: readonly Pod[], surplus: number, view: 
   }
 }
 
-/** The Pods that go first. Where all go, order is of no matter. */
+/** Picks the Pods to delete. If all are deleted, no sorting is needed. */
 export function podsToDelete(
   pods: readonly Pod[],
   related: readonly Pod[],
@@ -206,7 +207,9 @@ export function podsToDelete(
     .map(({ pod }) => pod)
 }
 
-/** Active Pods of all ReplicaSets of the same Deployment: an old and a new Pod on one node crowd it as well. */
+/**
+ * The active Pods of all ReplicaSets with the same owner, so that old and new Pods on one node both count for the rank.
+ */
 function relatedPods(set: ReplicaSet, active: readonly Pod[], view: View): readonly Pod[] {
   const owner = controllerOf(set)
   if (!owner) return active
@@ -229,7 +232,7 @@ function statusWrite(set: ReplicaSet, status: Status): Write {
   }
 }
 
-/** Ready Pods become available by waiting; nothing else would tell. */
+/** Requeues when a ready Pod becomes available, since no watch event marks that. */
 function awaitAvailability(set: ReplicaSet, active: readonly Pod[], view: View): Plan {
   const next = nextAvailability(active, set.spec?.minReadySeconds ?? 0, view.instant)
   if (next === undefined) return settled

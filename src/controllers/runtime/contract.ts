@@ -9,7 +9,7 @@ import type { Watched } from "../../client/informer.ts"
 import type { User } from "../../net/http.ts"
 import type { EventId, Evidence, Read } from "../../sim/types.ts"
 
-/** What controllers may watch; informers are shared within the process. */
+/** The resources that controllers can watch. Informers are shared within the process. */
 export type Source =
   | "nodes"
   | "nodeLeases"
@@ -42,7 +42,9 @@ export type Source =
   | "clusterRoles"
   | "certificateSigningRequests"
 
-/** The custom resources of one type, by its place in the API: "custom/example.com/v1/widgets/Namespaced". */
+/**
+ * The custom resources of one type, identified by its API path and scope: "custom/example.com/v1/widgets/Namespaced".
+ */
 export type CustomSource = `custom/${string}`
 export type AnySource = Source | CustomSource
 
@@ -114,35 +116,35 @@ export interface Seen<S extends AnySource = Source> {
   readonly before: ApiObject | undefined
 }
 
-/** The same, with what made it. */
+/** A change, with the event that caused it. */
 export interface News extends Seen<AnySource> {
   readonly cause: EventId
 }
 
-/** What a decision may look at: caches and memory, and nothing else. */
+/** Everything that a reconcile may read: the informer caches and the controller's memory. */
 export interface View {
   readonly now: Micros
   readonly instant: Instant
-  /** When this controller began: the origin of the grids of loops that only look. */
+  /** When this controller started. Periodic ticks are counted from here. */
   readonly beganAt: Micros
   readonly config: ManagerConfig
   /** See `Setup.firstRelease`. */
   readonly firstRelease?: boolean
   get<T extends ApiObject>(source: AnySource, key: string): T | undefined
   list<T extends ApiObject>(source: Source): readonly T[]
-  /** Those with that value in an index of the source, in the order of their keys. */
+  /** The objects with this value in an index, in key order. */
   by<T extends ApiObject>(source: AnySource, index: IndexName, value: string): readonly T[]
   inNamespace<T extends ApiObject>(source: Source, namespace: string): readonly T[]
   count(source: Source): number
-  /** Whether the cache of a type that was defined has been whole once. */
+  /** Whether the informer of a custom resource type has synced. */
   knows(source: CustomSource): boolean
-  /** What an earlier decision left under this key. */
+  /** The value that an earlier reconcile stored under this key. */
   memory<T>(key: string): T | undefined
 }
 
 export interface ManagerConfig {
   readonly server: string
-  /** From where Nodes get their ranges of Pod addresses: "10.244.0.0/16". */
+  /** The range from which Nodes get their Pod CIDRs, such as "10.244.0.0/16". */
   readonly clusterCidr: string
   /** The controllers that do not run, by name. */
   readonly disabled?: readonly string[]
@@ -154,75 +156,95 @@ export interface ManagerConfig {
   readonly nodeMonitor?: { readonly period?: Micros; readonly grace?: Micros; readonly startupGrace?: Micros }
 }
 
-/** What a server answered; status 0 where it did not. */
+/** A server's response. The status is 0 if there was none. */
 export interface Reply {
   readonly status: number
   readonly body: Json
-  /** Of a request to another server that failed: its message, or the network's. */
+  /** For a failed request to another server: its error message, or the network error. */
   readonly error?: string
 }
 
 /**
- * One request. `sees` names the cached object that must have caught up with its answer before the key is looked at again; without
- * a key the object that was answered.
+ * One request. `sees` names the cached object that must reflect the response before the key is reconciled again.
+ * Without a key, it is the object in the response.
  */
 export interface Write {
   readonly method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE"
   readonly path: string
   readonly body?: Json
-  /** "ADDRESS:PORT" of a server other than the API server. For `refused`, no answer from it counts as a refusal. */
+  /** "ADDRESS:PORT" of a server other than the API server. Getting no response from it also triggers `refused`. */
   readonly server?: string
   /** Treat it like a GET: `keep` stores its {@link Reply}, and no outcome fails the plan. For controllers with their own back-off. */
   readonly anyReply?: true
   readonly sees?: { readonly source: AnySource; readonly key?: string }
-  /** Of a PATCH: that it is a plain merge, as custom resources take no other. */
+  /** Sends a PATCH as a JSON merge patch, because custom resources do not support strategic merge. */
   readonly merges?: boolean
-  /** The key of the controller's memory under which the answer's body is kept once it has succeeded, for a later decision to read; of a GET its {@link Reply}, whatever that is. */
+  /**
+   * The memory key under which a successful response's body is stored for a later reconcile. For a GET, the {@link
+   * Reply} is stored whatever its status.
+   */
   readonly keep?: string
-  /** Recorded when it has succeeded; "{name}" stands for the name of the object that was answered. */
+  /** The Event to record on success. "{name}" is replaced by the name of the object in the response. */
   readonly done?: Told
-  /** Recorded when it was refused; {@link serverWords} stand for what the server said. */
+  /**
+   * The Event to record if the request is refused. {@link serverMessagePlaceholder} is replaced by the server's
+   * message.
+   */
   readonly refused?: Told
-  /** After a conflict the key rests so long, and up to as long again, instead of the queue's back-off: for controllers that try again themselves. */
+  /**
+   * After a conflict, the key waits this long plus up to 100% jitter, instead of the queue's back-off. For controllers
+   * with their own retry loop.
+   */
   readonly restMicros?: Micros
 }
 
-/** Where a controller's memory says that the server would take nothing new for this key, as its namespace goes; whoever sees it forgets it with the key. */
+/**
+ * The memory key that is set when a create for this key is refused because its namespace is terminating. A controller
+ * that reads it must clear it along with the key.
+ */
 export const closedKey = (key: string): string => `${key}|closed`
 
-/** In an event or a body: to be replaced by the message of the server's refusal. Nobody else writes that character. */
+/**
+ * In an Event or a request body, this is replaced by the server's error message. No other text contains this character.
+ */
 export const serverWords = "\u0000"
 
-/** An Event to be recorded, by component. */
+/** An Event to record, and the component that reports it. */
 export interface Told {
   readonly component: string
   readonly draft: EventDraft
 }
 
 interface Aside {
-  /** What to keep for later decisions, by key; null forgets. */
+  /** Values to store in memory for later reconciles, by key. null deletes an entry. */
   readonly remember?: Readonly<Record<string, unknown>>
-  /** Recorded at once, or when the plan's writes have succeeded. */
+  /** Recorded immediately, or after the plan's writes have succeeded. */
   readonly events?: readonly Told[]
-  /** Other keys of this controller that are to be looked at because of this decision. */
+  /** Other keys of this controller to queue. */
   readonly wake?: readonly string[]
 }
 
-/** The order of a plan's writes, where it is not all at once. */
+/** The ordering of a plan's writes. By default they are all sent at once. */
 interface Stages {
-  /** Begin with one write, and double while all succeed: whatever refuses the first will refuse them all. */
+  /**
+   * Starts with one write and doubles the batch while all succeed, since an error that refuses the first is likely to
+   * refuse them all.
+   */
   readonly slowStart?: true
-  /** One write after the other, whatever comes of each. */
+  /** Sends the writes one at a time, continuing after failures. */
   readonly inTurn?: true
   /** Sent when all writes have succeeded. */
   readonly afterwards?: Write
-  /** Sent after that, each batch when all of the one before have succeeded. */
+  /** Further batches, each sent once the previous one has succeeded. */
   readonly stages?: readonly (readonly Write[])[]
-  /** Sent when one was refused; {@link serverWords} in its body stand for what the server said. The key then backs off all the same. */
+  /**
+   * Sent if a write was refused, with {@link serverMessagePlaceholder} in its body replaced by the server's message.
+   * The key still backs off.
+   */
   readonly otherwise?: Write
 }
 
-/** What a controller decides for a key. */
+/** The result of reconciling a key. */
 export type Plan =
   | ({ readonly type: "write"; readonly writes: readonly Write[]; readonly because: Evidence } & Stages & Aside)
   | ({
@@ -236,10 +258,10 @@ export type Plan =
 
 export const settled: Plan = Object.freeze({ type: "settled" })
 
-/** One controller: a pure decision over one key, and what wakes it. */
+/** A controller: a pure reconcile function for one key, and the changes that wake it. */
 export interface Controller {
   readonly name: string
-  /** Its service account in kube-system: whom its requests come from. */
+  /** The service account in kube-system that its requests authenticate as. */
   readonly account: string
   /** Set if its requests come from another user than that service account. */
   readonly user?: User
@@ -249,29 +271,29 @@ export interface Controller {
   readonly burst: number
   readonly workers: number
   readonly watches: readonly Source[]
-  /** The keys that a change concerns. */
+  /** The keys to queue for a change. */
   readonly wakes: (seen: Seen, view: View) => readonly string[]
-  /** The same for custom resources, by a controller that watches all there are. */
+  /** Like `wakes`, for a controller that watches all custom resources. */
   readonly wakesByCustom?: (seen: Seen<CustomSource>, view: View) => readonly string[]
-  /** The keys that a change concerns, but that can wait for more of its like: they are looked at so long after the first one. */
+  /** Keys whose changes are batched: each is reconciled `micros` after its first change. */
   readonly gathers?: { readonly micros: Micros; readonly wakes: Controller["wakes"] }
-  /** What to remember from the first whole look, before any key is worked on. */
+  /** The initial memory, computed once the caches have synced and before any key is reconciled. */
   readonly begin?: (view: View) => Readonly<Record<string, unknown>>
   readonly reconcile: (key: string, view: View) => Plan
   /** Asserts what must hold for the writes of any plan, given the view that it was made from. Called in strict runs only. */
   readonly checkWrites?: (key: string, view: View, writes: readonly Write[]) => void
 }
 
-/** Evidence names so many of the objects that were read, and no more. */
+/** The maximum number of read objects that an explanation lists. */
 export const readMax = 20
 
-/** Objects by name, the first few of many. */
+/** Lists the names of the first few objects, with the total if there are more. */
 export const named = (objects: readonly ApiObject[]): string => {
   const names = objects.slice(0, 5).map(({ metadata }) => metadata.name)
   return objects.length > names.length ? `${names.join(", ")} … (${objects.length})` : names.join(", ")
 }
 
-/** The revision of an object, as evidence. */
+/** The revision of an object, for an explanation. */
 export const readOf = ({ kind, metadata }: ApiObject): Read => ({
   kind,
   name: metadata.name,

@@ -45,12 +45,12 @@ import {
 import { accountUser } from "../../api/rbac/policy.ts"
 import { checkExpectations, checkPlan } from "./invariants.ts"
 
-/** A controller at work. */
+/** The runtime state of one controller. */
 export interface Working {
   readonly asker: Asker
   readonly queue: Workqueue
   readonly memory: Table<string, unknown>
-  /** Keys whose writes are not all answered and seen yet. */
+  /** Keys with writes that are still in flight or not yet in the cache. */
   readonly held: Table<string, Held>
   readonly recorders: Record<string, Recorder>
   beganAt: Micros
@@ -59,21 +59,24 @@ export interface Working {
 
 interface Held {
   readonly unanswered: number
-  /** How many writes the next batch has, and whether it doubles as all succeed: else each goes out whatever came of the one before. Then those that are still to be sent. */
+  /**
+   * The size of the next batch, and whether it doubles while all writes succeed (otherwise writes continue after
+   * failures). `unsent` has the remaining writes.
+   */
   readonly batch: number
   readonly doubles: boolean
   readonly unsent: readonly Write[]
-  /** What comes when all that has succeeded, batch by batch. */
+  /** The batches to send once all of those have succeeded. */
   readonly stages: readonly (readonly Write[])[]
   readonly otherwise: Write | undefined
   readonly failed: boolean
-  /** The answer by which it did: what is tried again is because of that. */
+  /** The event of the first failed response, recorded as the cause of the retry. */
   readonly failure: EventId
-  /** What the server said to the first write that it refused. */
+  /** The server's message for the first refused write. */
   readonly error: string
-  /** Whether a write was refused for a reason that passes without another try. */
+  /** Whether a write was refused because its namespace is terminating, which is not retried. */
   readonly moot: boolean
-  /** Until when the key rests after a conflict, where its writes say so. */
+  /** When the key may be retried after a conflict, if the write has `restMicros`. */
   readonly until: Micros | undefined
   /** Events to be recorded when all writes have succeeded. */
   readonly events: readonly Told[]
@@ -98,7 +101,7 @@ interface LoopTimer extends Body {
   readonly controller: string
 }
 
-/** What the shared loop needs of the process that it runs in. */
+/** The process state that the shared controller loop needs. */
 export interface Workshop {
   readonly net: Sockets
   readonly client: ApiClient
@@ -126,7 +129,9 @@ export const isLoopTag = (tag: unknown): tag is LoopTag =>
   typeof tag === "object" && tag !== null && "controller" in tag
 export const isLoopTimer = (body: Body): body is LoopTimer => body.type === "controller/due"
 
-/** Changes of a cache: wakes the keys they concern, lets go what waited to see them, and works. */
+/**
+ * Handles informer changes: queues the affected keys, releases keys that waited for the cache, and processes the queue.
+ */
 export function onChanges(
   shop: Workshop,
   context: Context,
@@ -136,7 +141,7 @@ export function onChanges(
   for (const controller of controllers) {
     const working = workingOf(shop, controller)
     if (!ready(shop, context, controller, working)) continue
-    // Most changes are Leases, and most controllers have nothing to do with them.
+    // Most changes are Lease renewals, which most controllers do not watch.
     if (working.held.size === 0 && !seen.some(({ source }) => isOf(controller, source))) continue
     const mine = seen.filter(
       (change): change is News & Seen => !isCustom(change.source) && isOf(controller, change.source),
@@ -157,11 +162,11 @@ export function onChanges(
   }
 }
 
-/** Whether a controller is told of that source. */
+/** Whether a controller watches this source. */
 const isOf = ({ watches, wakesByCustom }: Controller, source: AnySource): boolean =>
   isCustom(source) ? wakesByCustom !== undefined : watches.includes(source)
 
-/** The answer to a write. */
+/** Handles the response to a write. */
 export function onAnswer(shop: Workshop, context: Context, controller: Controller, heard: Heard): void {
   const { key, write } = heard.tag as LoopTag
   const working = workingOf(shop, controller)
@@ -204,7 +209,7 @@ function afterAnswer(
       ? held.until
       : ((context.now + rest + context.draw(`${controller.name} conflicts`, rest)) as Micros)
   const moot = held.moot || isClosing(response?.body)
-  // What came of a question is for the controller to judge.
+  // The outcome of a GET or an `anyReply` request is left to the controller.
   const failed = held.failed || !(body || gone || moot || takesAnyReply(write))
   const failure = failed && held.failure === nothing ? context.cause : held.failure
   return {
@@ -219,7 +224,10 @@ function afterAnswer(
   }
 }
 
-/** All that was sent is answered: the next batch goes out, or what comes last, or the key waits for the caches. */
+/**
+ * Called when all sent writes have responses: sends the next batch or stage, or releases the key once the caches catch
+ * up.
+ */
 function goOn(
   shop: Workshop,
   context: Context,
@@ -282,7 +290,7 @@ function withError(write: Write, error: string): Write {
   return body === undefined ? write : { ...write, body }
 }
 
-/** Whether the namespace takes nothing new because it goes: nobody tries that again. */
+/** Whether a request was refused because its namespace is terminating. Such requests are not retried. */
 function isClosing(body: unknown): boolean {
   const causes = (
     body as { readonly details?: { readonly causes?: readonly { readonly reason?: string }[] } } | undefined
@@ -290,7 +298,7 @@ function isClosing(body: unknown): boolean {
   return causes?.some(({ reason }) => reason === "NamespaceTerminating") === true
 }
 
-/** A key's time has come. */
+/** Handles the timer for delayed keys. */
 export function onDue(shop: Workshop, context: Context, controller: Controller): void {
   const working = workingOf(shop, controller)
   addDue(working.queue, context.now)
@@ -299,14 +307,17 @@ export function onDue(shop: Workshop, context: Context, controller: Controller):
   work(shop, context, controller, working)
 }
 
-/** Because of what the key that is worked on is: its writes, and what follows them. */
+/** The events that queued a key being processed. They are the causes of its writes. */
 const triggersOf = ({ queue }: Working, key: string): Triggers => queue.processing.get(key) ?? []
 
 function workingOf(shop: Workshop, controller: Controller): Working {
   return shop.working[controller.name] as Working
 }
 
-/** A controller begins when all its caches have been whole once; then every object wakes it. */
+/**
+ * Starts a controller once all its caches have synced, and queues the keys of every cached object. Returns whether it
+ * had already started.
+ */
 function ready(shop: Workshop, context: Context, controller: Controller, working: Working): boolean {
   if (working.begun) return true
   if (!controller.watches.every((source) => shop.informers[source]?.synced)) return false
@@ -358,7 +369,8 @@ function carryOut(
   if (context.strict) checkPlan(controller, key, viewOf(shop, context, working), plan, working.held.has(key))
   remember(working, plan.remember)
   for (const woken of plan.wake ?? []) add(working.queue, woken, context.cause)
-  // When the time comes it is because of what was seen now: what did not come after it has no event of its own.
+  // The current event is recorded as the cause of the delayed reconcile, since nothing happening in the meantime has no
+  // event of its own.
   if (plan.type === "wait") addLater(working.queue, key, plan.until, context.cause)
   else notLater(working.queue, key)
   if (plan.type !== "write") {
@@ -441,11 +453,11 @@ function tell(shop: Workshop, context: Context, working: Working, { component, d
   record(context, shop.net, shop.client, own, draft)
 }
 
-/** What a cache has not caught up with after a write. */
+/** The revision that the cache must still catch up with after a write, if any. */
 function unseenOf(shop: Workshop, { sees, method }: Write, body: ApiObject): Held["unseen"] {
   if (!sees) return []
   const { metadata } = body
-  // What is removed at once answers with a Status that names it.
+  // An immediate deletion responds with a Status that has the object's uid.
   const removed =
     body.kind === "Status"
       ? ((body as ApiObject & { readonly details?: { readonly uid?: string } }).details?.uid ?? "")
@@ -460,7 +472,10 @@ function unseenOf(shop: Workshop, { sees, method }: Write, body: ApiObject): Hel
   return hasSeen(shop.informers[sees.source], wanted) ? [] : [wanted]
 }
 
-/** Whether the cache holds the revision, or another object of that name, or has come past the revision: the object is gone then. */
+/**
+ * Whether the cache has the revision, has another object with that name, or has passed the revision without the object,
+ * which means that it was deleted.
+ */
 function hasSeen(informer: Informer | undefined, { key, uid, revision, gone }: Held["unseen"][number]): boolean {
   if (!informer) return true
   const object = informer.cache.get(key)
@@ -475,7 +490,7 @@ function hasSeen(informer: Informer | undefined, { key, uid, revision, gone }: H
   return !informer.listing && Number(informer.revision) >= revision
 }
 
-/** Lets go what the caches have caught up with. At most as many keys are held as the controller has workers. */
+/** Releases the keys whose writes the caches now show. At most one key per worker is held. */
 function letGo(shop: Workshop, context: Context, controller: Controller, working: Working): void {
   if (working.held.size === 0) return
   for (const [key, held] of working.held.clone().entries()) {
@@ -487,8 +502,8 @@ function letGo(shop: Workshop, context: Context, controller: Controller, working
 }
 
 /**
- * Lets a key go when all its writes are answered and seen. One that failed comes back after its back-off, or its rest; others are looked at once
- * more, by a controller that gathers changes as late as it would for any other change.
+ * Releases a key once all its writes have responses and are in the cache. A failed key is requeued after its back-off
+ * or conflict delay. Other keys are reconciled once more, after the batching delay if the controller has one.
  */
 function release(context: Context, { gathers }: Controller, working: Working, key: string): void {
   const held = working.held.get(key)
@@ -509,7 +524,7 @@ function release(context: Context, { gathers }: Controller, working: Working, ke
 
 function viewOf(shop: Workshop, context: Context, working: Working): View {
   const informerOf = (source: Source): Informer => shop.informers[source] as Informer
-  // Types that were defined come and go.
+  // Custom resource types are added and removed at run time.
   const indexOf = (source: AnySource): Indexed => shop.informers[source]?.indexed ?? new Table()
   return {
     now: context.now,

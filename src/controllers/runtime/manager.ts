@@ -23,18 +23,23 @@ import type { User } from "../../net/http.ts"
 import type { Context, Program } from "../../sim/types.ts"
 import { isLoopTag, isLoopTimer, newWorking, onAnswer, onChanges, onDue, type Working } from "./loop.ts"
 
-/** The memory of a controller manager that leads; it ends with the process. */
+/** The in-memory state of the leading controller manager. It is lost when the process exits. */
 export interface ManagerState extends Candidate<ManagerConfig> {
   readonly informers: Record<string, Informer>
   readonly working: Record<string, Working>
 }
 
-/** A program that stands for election with the Lease `kube-system/NAME` and runs these controllers while it leads. `user` holds the Lease and watches. */
+/**
+ * A program that runs leader election on the Lease `kube-system/NAME`, and runs these controllers while it is the
+ * leader. The Lease and the watches use `user`.
+ */
 export const managerOf = (name: string, user: User, controllers: readonly Controller[]): Program<Candidate> =>
   candidate({ name, asker: asker({ name, user, qps: 20, burst: 30 }) }, managerDuties(controllers))
 
-/** Runs the given controllers over shared informers while the process leads.
- * (Real ones also make a ServiceAccount for each controller first.) */
+/**
+ * Runs the given controllers over shared informers while the process is the leader. The real manager also first creates
+ * a ServiceAccount for each controller.
+ */
 const managerDuties = (controllers: readonly Controller[]): Duties<ManagerState> => ({
   begin(elected, context) {
     const running = enabled(controllers, context, elected.config as ManagerConfig)
@@ -91,12 +96,12 @@ function onNews(
   const changes = hearInformer(context, state.net, state.client, from, heard)
   const seen = changes.map((change): News => ({ source: from.name as AnySource, ...change }))
   if (from.name === "customResourceDefinitions" && seen.length > 0) followCustom(state, context, from)
-  // News without changes matter too: a cache that is whole, or that has caught up with a revision that somebody waits to see.
+  // Events without changes matter too: a cache may have synced, or reached a revision that a held key is waiting for.
   if (seen.length > 0 || from.synced !== synced || from.revision !== revision)
     onChanges(state, context, enabled(controllers, context, state.config), seen)
 }
 
-/** Watches the custom resources of every type there is. (A real one looks for new types every 30 s.) */
+/** Watches the custom resources of every defined type. The real manager polls for new types every 30 s. */
 function followCustom({ informers, net, client, events }: ManagerState, context: Context, definitions: Informer): void {
   const wanted = objectsOf<Definition>(definitions).flatMap(sourceOf)
   for (const [name, each] of Object.entries(informers)) {

@@ -41,9 +41,9 @@ import { movesOf, revisionFor, statusOf, type Company, type Moves, type Status }
 import { checkStatefulSetWrites } from "./invariants.ts"
 
 /**
- * The StatefulSet controller: Pods with numbers, names and storage of their own, one after the other, replaced from the highest down when
- * the template changes. A Pod is followed by one of the same name, when it is gone altogether. Woken by its StatefulSets, by changes of their
- * Pods and revisions, by unmanaged Pods that one of them selects, and by claims that go.
+ * The StatefulSet controller: creates Pods in order, with stable ordinals, names and storage, and updates them from the
+ * highest ordinal down. A Pod is recreated under the same name once it is fully deleted. Woken by changes to
+ * StatefulSets, their Pods and revisions, and orphaned Pods that they select, and by claim deletions.
  */
 export const statefulSet: Controller = {
   name: "statefulset",
@@ -92,7 +92,7 @@ function wokenByClaim({ object, before }: Seen, view: View): readonly string[] {
     .map(keyOf)
 }
 
-/** Writes the present template down before any Pod of it is made. */
+/** Creates a ControllerRevision for the current template, before any Pod uses it. */
 function remembered(set: StatefulSet, old: readonly ControllerRevision[], view: View): Plan {
   const post = snapshot(
     set,
@@ -175,7 +175,9 @@ function relabel(pod: Pod): Write {
   }
 }
 
-/** Brings the owners of a member's claims in line with the policy; who has another manager is told of. */
+/**
+ * Updates the owners of a Pod's claims to match the retention policy. A claim with another controller gets a warning.
+ */
 function retained(set: StatefulSet, pod: Pod, view: View): readonly Write[] {
   return claimsOf(set, ordinalOf(pod), view).flatMap((each) => {
     const owners = ownersFor(each, set, pod)
@@ -199,7 +201,7 @@ function retained(set: StatefulSet, pod: Pod, view: View): readonly Write[] {
   })
 }
 
-/** Makes and deletes Pods; before a Pod come its claims, after all the status. */
+/** Creates missing claims, then creates and deletes Pods, then updates the status. */
 function move(company: Company, moves: Moves, view: View): Plan {
   const { set } = company
   const { create, remove, updated } = moves
@@ -269,7 +271,7 @@ function toldOf(set: StatefulSet, verb: "Create" | "Delete", pod: string): Pick<
   }
 }
 
-/** Deletions of the oldest revisions beyond the limit that nobody has any more. Upstream: truncateHistory. */
+/** Deletes the oldest unused revisions beyond the limit. Upstream: truncateHistory. */
 function outdated({ set, pods, current, update }: Company, revisions: readonly ControllerRevision[]): readonly Write[] {
   const alive = new Set([current.metadata.name, update.metadata.name, ...pods.map(revisionOf)])
   const idle = revisions.filter(({ metadata }) => !alive.has(metadata.name)).toSorted((a, b) => a.revision - b.revision)

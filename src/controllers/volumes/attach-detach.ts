@@ -118,11 +118,11 @@ function syncNodeStatus(name: string, view: View): Plan {
   }
 }
 
-/** What the controller remembers of a volume, by node. A restart loses it, so the timeouts start again. */
+/** The controller's memory of a volume, by node. A restart loses it, so the timeouts start again. */
 interface Progress {
-  /** Since when it has waited for the driver, and the driver's last error. */
+  /** When it started waiting for the driver, and the driver's last error. */
   attaching: Record<string, { readonly since: Micros; readonly error?: string }>
-  /** Since when no Pod needs the volume there. */
+  /** When the last Pod on that node stopped needing the volume. */
   unneededSince: Record<string, Micros>
   multiAttachReported: Record<string, true>
 }
@@ -183,7 +183,7 @@ function podsNeeding({ metadata, spec }: Volume, view: View): readonly Pod[] {
     )
 }
 
-/** A Terminating Pod on a dead node is not terminated: its last status still says that its containers run. */
+/** A Terminating Pod on a dead node is not terminated: its last status still shows running containers. */
 function isTerminated({ metadata, status }: Pod): boolean {
   if (status.phase === "Succeeded" || status.phase === "Failed") return true
   const containers = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])]
@@ -242,7 +242,7 @@ function attachTo(state: VolumeState, node: string, view: View): Plan {
   }
 }
 
-/** Reports to the Pods what the driver has made of an attachment. */
+/** Records the result of an attachment as Events on the Pods. */
 function awaitDriver(state: VolumeState, attachment: VolumeAttachment, view: View): Plan {
   const { volume, csi, users, known, next, events } = state
   const node = attachment.spec.nodeName

@@ -30,7 +30,7 @@ import {
 } from "../runtime/contract.ts"
 import { reclaim } from "./reclaim.ts"
 
-/** How often it looks at claims for which there was nothing. */
+/** The resync period for unbound claims. */
 const period = seconds(15)
 const claimPrefix = "claim/"
 const volumePrefix = "volume/"
@@ -38,9 +38,9 @@ const boundMark = "pv.kubernetes.io/bind-completed"
 const byController = { "pv.kubernetes.io/bound-by-controller": "yes" }
 
 /**
- * The controller of persistent volumes: gives each claim the smallest volume that will do, for ever; every 15 s it looks again at those for which there
- * was nothing, and says so again. It creates no volumes: it annotates a claim for the provisioner of its class. Upstream:
- * kube-controller-manager's persistentvolume-binder-controller.
+ * The PersistentVolume controller: permanently binds each claim to the smallest suitable volume. It retries unbound
+ * claims every 15 s, with another Event. It creates no volumes, but annotates a claim for its class's provisioner.
+ * Upstream: kube-controller-manager's persistentvolume-binder-controller.
  */
 export const volumeBinder: Controller = {
   name: "persistentvolume-binder",
@@ -101,7 +101,7 @@ function judgeClaim(key: string, view: View): Plan {
   if (claim.spec?.volumeName && claim.metadata.annotations?.[boundMark]) return judgeBound(claim, view)
   const own = view.get<StorageClass>("storageClasses", claim.spec?.storageClassName ?? "")
   const volume = volumeFor(claim, view.list<Volume>("persistentVolumes"))
-  // Who waits for a Pod is given the volume that the scheduler has promised it, and no other.
+  // A WaitForFirstConsumer claim is bound only to the volume that the scheduler has reserved for it.
   const isNamed = !view.firstRelease && claim.spec?.volumeName
   if (volume && (!waitsForConsumer(own) || volume.spec?.claimRef || isNamed)) return bind(claim, volume)
   const usual = namesStorageClass(claim) ? undefined : defaultClass(view.list("storageClasses"))
@@ -119,7 +119,7 @@ function judgeClaim(key: string, view: View): Plan {
   }
 }
 
-/** There was no default class yet when the claim was made. */
+/** Assigns the default StorageClass to a claim that was created before there was one. */
 function giveClass(claim: Claim, usual: ApiObject): Plan {
   const { namespace = "", name } = claim.metadata
   const classed = { ...claim, spec: { ...claim.spec, storageClassName: usual.metadata.name } }
@@ -139,7 +139,9 @@ function giveClass(claim: Claim, usual: ApiObject): Plan {
   }
 }
 
-/** The volume learns whose it is before the claim learns of its volume: who is interrupted finishes that later. */
+/**
+ * Updates the volume's claimRef before the claim's volumeName, so that an interrupted binding can be finished later.
+ */
 function bind(claim: Claim, volume: Volume): Plan {
   const { namespace = "", name, annotations } = claim.metadata
   const { accessModes = [], capacity = {}, claimRef } = volume.spec ?? {}
@@ -181,13 +183,16 @@ function bind(claim: Claim, volume: Volume): Plan {
 
 const put = (path: string, object: ApiObject): Write => ({ method: "PUT", path, body: object as unknown as Json })
 
-/** Whatever was written to the object just before. A status brings its metadata: they must be those that were written. */
+/**
+ * An unconditional status update, without a resourceVersion. It includes the metadata, which must match what was just
+ * written.
+ */
 function withStatus(object: ApiObject, status: object): ApiObject {
   const { resourceVersion: _before, ...metadata } = object.metadata
   return { ...object, metadata, status } as ApiObject
 }
 
-/** What is said to whoever made a claim for which there is nothing, in upstream's words. */
+/** Upstream's Events for a claim that cannot be bound yet. */
 function whyNone(claim: Claim, own: StorageClass | undefined, view: View): readonly Told[] {
   const { storageClassName = "", volumeName } = claim.spec ?? {}
   const { provisioner = "" } = own ?? {}
@@ -227,7 +232,7 @@ function whyDelayed(claim: Claim, view: View): Told {
   return tell(claim, "Normal", "WaitForPodScheduled", `waiting for ${noun} ${pods.join(",")} to be scheduled`)
 }
 
-/** Of a volume that is not there yet nothing is said. */
+/** No Event is recorded if the named volume does not exist yet. */
 function whyNotNamed(claim: Claim, volume: Volume | undefined): readonly Told[] {
   if (!volume) return []
   if (volume.spec?.claimRef)
@@ -245,7 +250,10 @@ const tell = (claim: Claim, type: "Normal" | "Warning", reason: string, message:
   draft: { involved: involving(claim, claim.metadata), type, reason, message },
 })
 
-/** A claim whose volume has gone has lost what was on it. One that does not say yet that it is bound was interrupted, or comes from a backup. */
+/**
+ * A bound claim whose volume is gone becomes Lost. One whose phase is not Bound yet was interrupted, or restored from a
+ * backup.
+ */
 function judgeBound(claim: Claim, view: View): Plan {
   const { namespace = "", name } = claim.metadata
   const volume = view.get<Volume>("persistentVolumes", claim.spec?.volumeName ?? "")
@@ -273,7 +281,7 @@ function judgeBound(claim: Claim, view: View): Plan {
   }
 }
 
-/** A volume is there for somebody, or is somebody's; one whose claim has gone keeps what is on it, and is nobody's any more. */
+/** Sets a volume's phase: Available without a claim, or Released, with its data intact, once its claim is gone. */
 function judgeVolume(name: string, view: View): Plan {
   const volume = view.get<Volume>("persistentVolumes", name)
   if (!volume) return settled

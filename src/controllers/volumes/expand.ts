@@ -5,7 +5,7 @@ import { eventsOf } from "./writes.ts"
 
 const event = eventsOf("volume_expand")
 
-/** Expands nothing itself: it only says that a claim waits for its driver's resizer. */
+/** Expands nothing itself. It only reports that a claim is waiting for its driver's resizer. */
 export const volumeExpander: Controller = {
   name: "persistentvolume-expander",
   account: "expand-controller",

@@ -33,7 +33,10 @@ export function lastAllocation(pod: Pod): Pod {
   return withSizes(pod, (name) => statuses.find((each) => each.name === name)?.resources)
 }
 
-/** The Pods that take up room. That ends as soon as a Pod is reported as finished or its object is gone. */
+/**
+ * The Pods that hold resources on the node. A Pod releases them as soon as it is reported as finished or its object is
+ * deleted.
+ */
 export const admittedPods = ({ pods }: KubeletState): readonly Pod[] =>
   pods.workers
     .values()

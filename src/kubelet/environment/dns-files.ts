@@ -19,7 +19,10 @@ interface DnsConfig {
   readonly options?: readonly { readonly name?: string; readonly value?: string }[]
 }
 
-/** The files that tell a container of names, by path: /etc/resolv.conf, /etc/hosts and /etc/hostname. Upstream: pkg/kubelet/network/dns, ensureHostsFile. */
+/**
+ * Generates a container's /etc/resolv.conf, /etc/hosts and /etc/hostname, keyed by path. Upstream:
+ * pkg/kubelet/network/dns, ensureHostsFile.
+ */
 export function namesOf(pod: Pod, address: string, dns = usualDns): Readonly<Record<string, string>> {
   const hostname = hostNameOf(pod)
   return {

@@ -50,7 +50,7 @@ interface Finding extends Shortage {
   readonly isSoft: boolean
 }
 
-/** Sets up the node's control groups. A kubelet that has been away looks at what happened meanwhile. */
+/** Sets up the node's cgroups. After a restart, the kubelet checks for changes that it missed. */
 export function startEvictionManager(state: KubeletState, context: Context): void {
   if (context.firstRelease) return
   const { disk, boots } = context
@@ -78,7 +78,7 @@ export function startEvictionManager(state: KubeletState, context: Context): voi
   if (before) watchMemory(context)
 }
 
-/** Handles an event for the eviction manager; false if it is another. */
+/** Handles an event for the eviction manager. Returns false for any other event. */
 export function onEvictionBody(state: KubeletState, context: Context, body: Body): boolean {
   if (body.type === syncTimer) synchronize(state, context)
   else if (body.type === "usage/changed") {
@@ -124,7 +124,7 @@ function synchronize(state: KubeletState, context: Context): void {
   })
 }
 
-/** Finds the thresholds that are met, and remembers since when. */
+/** Finds the thresholds that are met, and records when each was first met. */
 function checkThresholds(state: KubeletState, context: Context, node: NodeResources): readonly Finding[] {
   const observations = observe(context, node)
   const metSince: Record<number, Micros> = {}
@@ -151,7 +151,7 @@ function checkThresholds(state: KubeletState, context: Context, node: NodeResour
 }
 
 function updatePressures(state: KubeletState, context: Context, shortages: readonly Shortage[]): void {
-  // How long a condition outlasts its cause.
+  // How long a pressure condition stays true after its threshold is no longer met.
   const transitionPeriod =
     parseDuration(state.config.eviction?.evictionPressureTransitionPeriod ?? "") || defaultTransitionPeriod
   const observed = shortages.map(({ resource }) => [pressureOf[resource], context.now] as const)

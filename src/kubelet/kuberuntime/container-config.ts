@@ -17,7 +17,7 @@ import { imageUserOf, securityRequestOf, whyNotNonRoot } from "./security-contex
 import { wholeValue } from "../../base/quantity.ts"
 import { appliedResources } from "./container-resources.ts"
 
-/** What a container is made with, besides its image. */
+/** A container's runtime configuration, apart from its image. */
 export interface Setting {
   readonly env: Environment
   readonly mounts: readonly Mount[]
@@ -28,9 +28,9 @@ export interface Setting {
 
 export type Configured = Result<Setting>
 
-/** Works out what a container is made with; or why it can't be. Upstream: generateContainerConfig. */
+/** Builds a container's configuration, or returns an error. Upstream: generateContainerConfig. */
 export function configure(state: KubeletState, context: Context, { pod }: Worker, container: Container): Configured {
-  // Static Pods don't wait for a server that they may themselves be.
+  // Static Pods don't wait for the Service informer, because one of them may be the API server.
   if (!state.services.synced && !isStatic(pod))
     return refusal("services have not yet been read at least once, cannot construct envvars")
   const services = serviceEnvironment(
@@ -54,7 +54,7 @@ export function configure(state: KubeletState, context: Context, { pod }: Worker
   return refused === undefined ? success({ ...setting, security: securityRequestOf(pod, container) }) : refusal(refused)
 }
 
-/** What its process is started with. */
+/** The process that the runtime starts for a container. */
 export const processOf = (
   pod: Pod,
   container: Container,

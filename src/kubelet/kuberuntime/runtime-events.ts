@@ -23,7 +23,7 @@ import { structured } from "../../config/klog.ts"
 import { log } from "../journal.ts"
 import { goOn, goOnWithAll, graceOver, takeAway } from "../pleg/pleg.ts"
 
-/** Takes an event that is about the runtime, or about the processes that it started; false where it is about something else. */
+/** Handles an event about the runtime or the processes that it started. Returns false for any other event. */
 export function onRuntimeBody(state: KubeletState, context: Context, body: Body): boolean {
   switch (body.type) {
     case "cri/answer":
@@ -68,7 +68,7 @@ function onTurned(state: KubeletState, context: Context, { type, name, actor }: 
   lookSoon(state, context)
 }
 
-/** The runtime has been seen again: all that had to wait for it goes on. */
+/** The kubelet has noticed that the runtime is back: resumes everything that was blocked on it. */
 function onBack(state: KubeletState, context: Context): void {
   state.runtime.lostAt = undefined
   lookSoon(state, context)
@@ -76,7 +76,7 @@ function onBack(state: KubeletState, context: Context): void {
   goOnWithAll(state, context)
 }
 
-/** Ends what the runtime has of Pods that belong to nobody: neither the server nor a manifest asks for them. */
+/** Removes Pods from the runtime that are neither in the API server nor in a static Pod manifest. */
 export function removeStrangers(state: KubeletState, context: Context): void {
   for (const [uid] of podsIn(context.disk)) if (!state.pods.workers.has(uid)) takeAway(context, uid)
   followersLeft(state, context)

@@ -9,13 +9,16 @@ import { conditionsOf, extendedResourcesOf, nodeStatus, saysSomethingNew, underP
 import { volumesInUse } from "../volumes/csi-volumes.ts"
 import { runtimeErrors } from "../kuberuntime/runtime-client.ts"
 
-/** nodeStatusUpdateFrequency: how often the kubelet looks. The real one is up to 4 % late each time; here the grid is drawn once. */
+/**
+ * nodeStatusUpdateFrequency: how often the kubelet computes its status. Upstream adds up to 4% jitter to each interval;
+ * here the offset is chosen once.
+ */
 const lookPeriod = seconds(10)
-/** nodeStatusReportFrequency: how often it reports though nothing has changed. */
+/** nodeStatusReportFrequency: how often it reports an unchanged status. */
 const reportPeriod = minutes(5)
-/** Until it is ready for the first time it looks every 100 ms. */
+/** Until the node is first ready, the kubelet checks its status every 100 ms. */
 const fastPeriod = millis(100)
-/** From the first report until the runtime has said that its network is up. */
+/** The delay from the first report until the runtime reports that its network is ready. */
 const networkMicros = millis(5)
 
 export const newStatusLoop = (): StatusLoop => ({
@@ -32,7 +35,10 @@ export const newStatusLoop = (): StatusLoop => ({
   again: false,
 })
 
-/** Something that the status says has changed: while the kubelet comes up it looks at once or at the next fast turn, later at its next turn. */
+/**
+ * An input of the status has changed. During startup the kubelet checks at once or on the next fast tick; later, on the
+ * next regular tick.
+ */
 export function statusChanged(state: KubeletState, context: Context): void {
   const { status } = state
   if (!state.registration.registered) return
@@ -43,7 +49,7 @@ export function statusChanged(state: KubeletState, context: Context): void {
   }
 }
 
-/** The server's Node changed: where it no longer says what the kubelet would say, the next turn of the loop mends it. */
+/** The Node changed in the API server. If its status differs from the kubelet's, the next tick restores it. */
 export function nodeChanged(state: KubeletState, context: Context): void {
   const { status } = state
   const node = state.nodes.cache.get(context.hostName) as unknown as JsonObject | undefined
@@ -53,7 +59,7 @@ export function nodeChanged(state: KubeletState, context: Context): void {
     armEarlier(context, nextOnGrid(status.origin, lookPeriod, context.now))
 }
 
-/** A turn of the loop. */
+/** Reports the status if it has changed or a periodic report is due. */
 export function statusTurn(state: KubeletState, context: Context): void {
   const { status } = state
   if (!state.registration.registered) return
@@ -80,7 +86,7 @@ export function hearStatus(state: KubeletState, context: Context, heard: Heard):
   status.again = false
 }
 
-/** The first report is made: the runtime's network comes up, and the slow grid begins. */
+/** After the first report, the runtime's network becomes ready and the regular ticks start. */
 function begin(state: KubeletState, context: Context): void {
   const { status } = state
   status.origin = (context.now + context.draw("status grid", lookPeriod)) as Micros
@@ -158,14 +164,17 @@ function tellTransitions(state: KubeletState, context: Context, next: JsonObject
     tellEvent(state, context, ready.status === "True" ? "NodeReady" : "NodeNotReady")
 }
 
-/** Only what differs goes over the wire; conditions are merged by type and go whole, as their heartbeats always differ. */
+/**
+ * Builds a patch of the changed fields. Conditions, which merge by type, are always sent in full because their
+ * heartbeat times differ.
+ */
 function patchOf(next: JsonObject, node: JsonObject | undefined): JsonObject {
   const known = isObject(node?.["status"]) ? node["status"] : {}
   const differing = Object.entries(next).filter(
     ([key, value]) => key === "conditions" || JSON.stringify(value) !== JSON.stringify(known[key]),
   )
   const status = Object.fromEntries(differing)
-  // A merge keeps what it does not mention, so a resource that has left the capacity is deleted by name.
+  // A merge patch keeps keys that it omits, so a resource removed from the capacity must be set to null.
   const [before, after] = [known["allocatable"], status["allocatable"]]
   if (isObject(before) && isObject(after))
     status["allocatable"] = {
@@ -182,7 +191,7 @@ function patchOf(next: JsonObject, node: JsonObject | undefined): JsonObject {
   }
 }
 
-/** The container runtime or a pressure condition has come or gone: the loop's next turn sees it. */
+/** Schedules a status check for the next tick, after the runtime's health or a pressure condition has changed. */
 export function lookSoon({ status }: KubeletState, context: Context): void {
   if (status.reportedAt === undefined) return
   if (!status.busy) armEarlier(context, nextOnGrid(status.origin, lookPeriod, context.now))
@@ -191,7 +200,7 @@ export function lookSoon({ status }: KubeletState, context: Context): void {
 
 function armReport(state: KubeletState, context: Context): void {
   const { status } = state
-  // What there is to say of a runtime that does not answer changes with time.
+  // The errors for an unresponsive runtime change over time, so check on every tick.
   if (state.runtime.lostAt !== undefined) return arm(context, nextOnGrid(status.origin, lookPeriod, context.now))
   const due = ((status.reportedAt ?? context.now) + reportPeriod + status.delay) as Micros
   arm(context, nextOnGrid(status.origin, lookPeriod, Math.max(due - 1, context.now) as Micros))

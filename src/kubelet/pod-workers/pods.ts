@@ -67,7 +67,7 @@ export function openPods(context: Context, name: string, asker: Asker): PodsStat
 export const followPods = (state: KubeletState, context: Context): void =>
   follow(context, state.net, state.client, state.pods.informer)
 
-/** Takes an event that is about Pods; false where it is not. */
+/** Handles a timer or message about Pods. Returns false for any other event. */
 export function onPodsBody(state: KubeletState, context: Context, body: Body): boolean {
   if (isTurn(body)) beginTurn(state, context, body)
   else if (isProbeTurn(body)) onFinding(state, context, probeTurn(state, context, body))
@@ -123,7 +123,7 @@ function onNamed(state: KubeletState, context: Context, body: Body): boolean {
   }
 }
 
-/** Takes what the API server has said about Pods; false where it is about something else. */
+/** Handles an API response or watch event about Pods. Returns false for any other. */
 export function onPodsHeard(state: KubeletState, context: Context, heard: Heard): boolean {
   const { informer: own } = state.pods
   if (concerns(own, heard)) {
@@ -139,7 +139,10 @@ export function onPodsHeard(state: KubeletState, context: Context, heard: Heard)
   return true
 }
 
-/** Something that Pods refer to is known now, or has changed: turns that wait for it go on, and volumes follow at the next sync of their Pod. */
+/**
+ * An object that Pods reference was first read or has changed. Syncs waiting for it resume, and volumes are updated at
+ * the Pod's next resync.
+ */
 function onObject(state: KubeletState, context: Context, news: ReturnType<typeof hearObjects>): boolean {
   if (!news) return false
   if (!news.first && !news.changed) return true
@@ -153,14 +156,17 @@ function onObject(state: KubeletState, context: Context, news: ReturnType<typeof
   return true
 }
 
-/** The server has told all Pods of this node: what still runs and belongs to none of them, nor to a manifest, was forgotten while no kubelet ran. */
+/**
+ * The Pod informer has synced. Anything still running that belongs to no API Pod or static Pod was deleted while the
+ * kubelet was down.
+ */
 function allPodsKnown(state: KubeletState, context: Context): void {
   removeStrangers(state, context)
   if (state.volumes.isEnabled) reconcileSoon(context)
   settleMirrors(state, context)
 }
 
-/** A Pod of this node has come, changed or gone. Changes of status alone are the kubelet's own. */
+/** Handles an added, updated or deleted Pod. Status-only updates come from the kubelet itself and trigger no sync. */
 function onChange(state: KubeletState, context: Context, { key, object, before }: Change): void {
   const { pods } = state
   const pod = (object ?? before) as unknown as Pod
@@ -171,7 +177,7 @@ function onChange(state: KubeletState, context: Context, { key, object, before }
   const uid = pod.metadata.uid ?? ""
   const worker = pods.workers.get(uid)
   const earlier = before as unknown as Pod | undefined
-  // Another Pod has taken the name: the one before is gone.
+  // A new Pod has the same name, so the previous one was deleted.
   const replaced = earlier && earlier.metadata.uid !== uid ? pods.workers.get(earlier.metadata.uid ?? "") : undefined
   if (replaced) gone(state, context, replaced)
   if (!object) return worker ? gone(state, context, worker) : undefined
@@ -186,7 +192,7 @@ function onChange(state: KubeletState, context: Context, { key, object, before }
   if (differs(pod, worker.deferred?.pod ?? worker.pod)) wake(state, context, next)
 }
 
-/** Whether something has changed that a kubelet acts upon. */
+/** Whether a field that the kubelet acts on has changed. */
 function differs(a: Pod, b: Pod): boolean {
   const view = ({ spec, metadata }: Pod): Json =>
     ({
@@ -225,7 +231,7 @@ function come(state: KubeletState, context: Context, uid: string, pod: Pod): voi
   sayRefused(state, context, putWorker(state.pods, { ...worker, stage: "over" }), refusal)
 }
 
-/** Why a new Pod is not taken; what runs already was. */
+/** Why a new Pod is rejected, if it is. A Pod that already has a sandbox was admitted earlier. */
 function refusalOf(state: KubeletState, context: Context, uid: string, pod: Pod): Refusal | undefined {
   const node = state.nodes.cache.get(context.hostName) as Node | undefined
   if (!node || podIn(context.disk, uid).sandboxes.length > 0) return undefined
@@ -239,13 +245,13 @@ function refusalOf(state: KubeletState, context: Context, uid: string, pod: Pod)
   )
 }
 
-/** Room may have become free for resizes that did not fit. */
+/** Retries deferred resizes, since resources may have been freed. */
 function retryResizes(state: KubeletState, context: Context): void {
   for (const worker of state.pods.workers.values())
     if (worker.deferred && !allocate(state, context, worker, worker.deferred.pod).deferred) wake(state, context, worker)
 }
 
-/** The object is gone: what still runs of the Pod is ended all the same. */
+/** The Pod object was deleted. Its running containers are still terminated. */
 function gone(state: KubeletState, context: Context, worker: Worker): void {
   const next = putWorker(state.pods, worker, { deleted: true })
   if (next.stage === "over") forgetPod(state, context, next)
@@ -280,7 +286,7 @@ function onOutcome(state: KubeletState, context: Context, outcome: Outcome): voi
   else if (isHookOutcome(outcome)) hooksOver(state, context, hearHook(state, context, outcome))
 }
 
-/** A probe has found something: it is told, and where it turned something the Pod's status says so at once. */
+/** Handles a probe result: records its Event and, if the result changed, updates the Pod's status immediately. */
 function onFinding(state: KubeletState, context: Context, finding: Finding | undefined): void {
   const worker = finding && state.pods.workers.get(finding.uid)
   if (!finding || !worker) return
@@ -292,7 +298,7 @@ function onFinding(state: KubeletState, context: Context, finding: Finding | und
     recordEvent(state, context, { involved, type: "Warning", reason: "Unhealthy", message: finding.event.message })
   }
   if (!finding.turned || worker.stage !== "sync") return
-  // What the prober finds is told by the loop that does nothing without a runtime.
+  // Probe results are reported by the sync loop, which is paused while the runtime is down.
   if (isDown(state.runtime, context.now)) return wake(state, context, worker)
   sayStatus(state, context, worker, false)
   ensureProbes(state, context, worker)

@@ -34,14 +34,14 @@ import { checkContainerStart } from "../invariants.ts"
 
 type Answer = { readonly now: unknown } | "later"
 
-/** How the turns of Pod workers run in a kubelet, but for what comes after them. */
+/** The flow driver for Pod syncs, without the completion handler. */
 export const turnDriver: Omit<FlowDriver<PodAsk, KubeletState>, "done"> = {
   bodies: { sync: syncPod, ending: (given) => endPod(given), cleaning: () => cleanPod() },
   flows: ({ pods }) => pods.flows,
   ask: answer,
 }
 
-/** The Pod whose turn a flow is. */
+/** The uid of the Pod that a flow syncs. */
 export const podOfTurn = (record: FlowRecord | undefined): string =>
   (record?.args as { readonly uid: string } | undefined)?.uid ?? ""
 
@@ -191,7 +191,7 @@ function onContainer(state: KubeletState, context: Context, flow: number, worker
   }
 }
 
-/** What there is to tell of a container's start. */
+/** The details of a container start, for explanations. */
 function startOf({ disk }: Context, { uid }: Worker, container: string): JsonObject {
   const restarts = latest(podIn(disk, uid), container)?.restartCount ?? 0
   return { container, restarts, ...(restarts > 0 ? { context: "again" } : {}) }
@@ -218,13 +218,16 @@ function viewOf(state: KubeletState, context: Context, { uid, pod }: Worker): Vi
   }
 }
 
-/** The node's share of the Pod addresses, as its own Node says. */
+/** The node's Pod CIDR, from its Node object. */
 function podRange(state: KubeletState, context: Context): string | undefined {
   const node = state.nodes.cache.get(context.hostName) as { readonly spec?: { readonly podCIDR?: string } } | undefined
   return node?.spec?.podCIDR
 }
 
-/** How often the container has been started according to the status, where the runtime has forgotten. */
+/**
+ * The restart count for a new instance according to the Pod's status, used when the runtime has lost the previous
+ * instances.
+ */
 function statusCount({ pods }: KubeletState, { uid, pod }: Worker, name: string): number {
   const status = pods.said.get(uid)?.status ?? pod.status
   const had = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].find(
@@ -270,7 +273,10 @@ function imageOf({ pods }: KubeletState, context: Context, { uid, pod }: Worker,
   return { type: "absent", full }
 }
 
-/** Whether a container that ended must wait before it is started again, as its status then says. Upstream: doBackOff. */
+/**
+ * Checks whether an exited container is in restart back-off, and if so records CrashLoopBackOff for its status.
+ * Upstream: doBackOff.
+ */
 function holdOff(
   { pods }: KubeletState,
   context: Context,

@@ -21,19 +21,19 @@ import { hashAnnotation, nameOf, seenAnnotation, sourceAnnotation, staticWorker 
 import { endSoon, forgetPod, wake, type StaticTimer } from "../pleg/pleg.ts"
 import { noteError } from "../../containers/programs/startup.ts"
 
-/** staticPodPath of kubeadm's kubelets: every file in it is a Pod that this node runs, whoever else may be there. */
+/** kubeadm's staticPodPath. The kubelet runs each file in it as a Pod, with or without an API server. */
 export const manifestsFolder = "/etc/kubernetes/manifests"
 
 const folderOf = ({ config }: KubeletState): string => config.staticPodPath ?? manifestsFolder
 
 const watchedKey = "kubelet/staticPodPath"
 
-/** The folder of whose changes the kubelet wants to be told. */
+/** The directory that the kubelet watches for manifests. */
 export const watchedFolder = (disk: Disk): string => (disk.read(watchedKey) as string | undefined) ?? manifestsFolder
 
 /**
- * The kubelet begins to look at the folder. It is told of each change (inotify); its own look every 20 s then finds what it knows, as
- * only the machine's owner writes there, and is no event.
+ * Starts watching the manifest directory (inotify). The real kubelet also rescans it every 20 s. That is not simulated,
+ * because the watch sees every write.
  */
 export function openManifests(state: KubeletState, context: Context): void {
   const folder = folderOf(state)
@@ -43,7 +43,7 @@ export function openManifests(state: KubeletState, context: Context): void {
   readManifests(state, context)
 }
 
-/** Takes an event that is about static Pods; false where it is not. */
+/** Handles an event about static Pods. Returns false for any other event. */
 export function onStaticBody(state: KubeletState, context: Context, body: Body): boolean {
   if (body.type === "file/changed") readManifests(state, context)
   else if (body.type === "static/settle") settleStatic(state, context, (body as StaticTimer).key)
@@ -51,7 +51,7 @@ export function onStaticBody(state: KubeletState, context: Context, body: Body):
   return true
 }
 
-/** Reads every manifest: Pods that have come, have become others, or have gone are dealt with. */
+/** Reads all manifests, and syncs the static Pods that were added, changed or removed. */
 function readManifests(state: KubeletState, context: Context): void {
   const { statics } = state.pods
   const found = new Map<string, Pod>()
@@ -78,8 +78,9 @@ function readManifests(state: KubeletState, context: Context): void {
 }
 
 /**
- * The Pod that a manifest asks for: its name ends in the node's, its uid is the hash of what is asked. An error where the text can't be read, or a
- * server would refuse it, too. Upstream: tryDecodeSinglePod and applyDefaults of the file source.
+ * Parses a manifest into a static Pod. The node's name is appended to its name, and its uid is a hash of the manifest.
+ * Returns an error if the text cannot be parsed or fails API validation. Upstream: tryDecodeSinglePod and applyDefaults
+ * of the file source.
  */
 function staticPod(text: string, file: string, context: Context): Result<Pod> {
   const unreadable = (error: string): Result<Pod> =>
@@ -127,8 +128,8 @@ function staticPod(text: string, file: string, context: Context): Result<Pod> {
 }
 
 /**
- * Brings a static Pod and what the server shows of it a step on: a Pod whose manifest has gone or become another is ended, and only
- * when nothing of it is left the next one of its name begins.
+ * Syncs a static Pod and its mirror. A Pod whose manifest was removed or changed is terminated, and its replacement
+ * starts only once it is completely gone.
  */
 function settleStatic(state: KubeletState, context: Context, key: string): void {
   const { pods } = state

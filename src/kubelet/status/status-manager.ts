@@ -24,15 +24,18 @@ interface WriteTag {
   readonly uid: string
 }
 
-/** The real kubelet reads the Pod before it writes its status; ours knows it from its watch, and takes the time of the reading. */
+/**
+ * The real kubelet reads the Pod before writing its status. This one uses its watch cache, but waits as long as the
+ * read would take.
+ */
 const readMicros = millis(1)
-/** The status manager's own turns: what could not be written is tried again, and what others changed is put right. */
+/** The status manager's sync period. It retries failed writes and reverts changes by other clients. */
 const statusPeriod = seconds(10)
 
 export const isWriteTag = (tag: unknown): tag is WriteTag =>
   typeof tag === "object" && tag !== null && "podWrite" in tag
 
-/** Works out what there is to say of a Pod, and has it written where it is new. Gives the phase that the kubelet sees. */
+/** Generates a Pod's status and queues a write if it changed. Returns the phase. */
 export function sayStatus(
   state: KubeletState,
   context: Context,
@@ -58,7 +61,10 @@ export function sayStatus(
   return { phase: status.phase ?? "" }
 }
 
-/** The sandbox stands: the address is told later, with what the runtime is seen to have. */
+/**
+ * Sets PodReadyToStartContainers once the sandbox is ready. The Pod IP is reported later, after the runtime is
+ * inspected.
+ */
 export function saySandbox(state: KubeletState, context: Context, { uid }: Worker): void {
   const said = state.pods.said.get(uid)?.status
   if (!said) return
@@ -71,14 +77,14 @@ export function saySandbox(state: KubeletState, context: Context, { uid }: Worke
   say(state, context, uid, { ...said, conditions })
 }
 
-/** The Pod is over: it is said to have ended, however it did. */
+/** Sets the final status of a Pod that has terminated. */
 export function sayLastWords(state: KubeletState, context: Context, { uid, pod }: Worker): void {
   tellOverdue(state, context, pod)
   const said = state.pods.said.get(uid)?.status ?? pod.status
   say(state, context, uid, endedStatus(said, pod))
 }
 
-/** The Pod is not taken: it has failed, and nothing else is said of it. */
+/** Sets the status of a Pod that admission rejected: Failed, with no conditions or container statuses. */
 export function sayRefused(
   state: KubeletState,
   context: Context,
@@ -106,10 +112,13 @@ function say({ pods }: KubeletState, context: Context, uid: string, status: PodS
   queue(pods, context, uid)
 }
 
-/** Has the Pod's status looked at again: it may be time to take its object away. */
+/** Queues the Pod for the status writer, which also deletes its object if that is due. */
 export const writeSoon = ({ pods }: KubeletState, context: Context, uid: string): void => queue(pods, context, uid)
 
-/** Has it looked at at the status manager's next turn: a Pod that was over before it was deleted goes without the kubelet, unless it is still there then. */
+/**
+ * Queues the Pod for the next periodic sync. A Pod that had already terminated when deleted is normally removed by the
+ * API server before then.
+ */
 export const writeAtTurn = ({ pods }: KubeletState, context: Context, uid: string): void =>
   queue(pods, context, uid, nextOnGrid(pods.workOrigin, statusPeriod, context.now))
 
@@ -128,7 +137,7 @@ function queue(
 const isUnwritten = ({ unwritten }: KubeletState["pods"], uid: string): boolean =>
   unwritten.values().some((each) => each.uid === uid)
 
-/** Writes what is to be written, one Pod after another, because of what happened to each. */
+/** Writes the queued statuses one Pod at a time, each with the cause that queued it. */
 export function writeTurn(state: KubeletState, context: Context): void {
   const { pods } = state
   if (pods.writing !== "") return
@@ -142,7 +151,7 @@ export function writeTurn(state: KubeletState, context: Context): void {
   }
 }
 
-/** Sends what differs from what the server has; false where nothing does. */
+/** Patches the Pod's status. Returns false if the API server's is already up to date. */
 function writeStatus(state: KubeletState, context: Context, worker: Worker): boolean {
   const patch = statusPatch(state, worker)
   const pod = servedPod(state.pods, worker)
@@ -157,7 +166,7 @@ function writeStatus(state: KubeletState, context: Context, worker: Worker): boo
   return true
 }
 
-/** What would make the server's status what was said last; undefined where it is. */
+/** The patch from the API server's status to the last generated one; undefined if they match. */
 function statusPatch({ pods }: KubeletState, worker: Worker): JsonObject | undefined {
   const said = pods.said.get(worker.uid)
   const pod = servedPod(pods, worker)
@@ -193,7 +202,7 @@ const ownFields: readonly string[] = [
 const others = (served: PodStatus): object =>
   Object.fromEntries(Object.entries(served).filter(([field]) => !ownFields.includes(field)))
 
-/** Conditions of others stay as the server has them. */
+/** Keeps the conditions that other components own as the API server has them. */
 function withForeignConditions(status: PodStatus, served: PodStatus): PodStatus {
   // An eviction's condition is written together with the final phase.
   const own = (status.conditions ?? []).filter(
@@ -205,7 +214,7 @@ function withForeignConditions(status: PodStatus, served: PodStatus): PodStatus 
   return conditions.length > 0 || served.conditions ? { ...others, conditions } : others
 }
 
-/** A Pod that was deleted goes when nothing of it is left; false where it is not time for that. */
+/** Deletes the object of a terminating Pod once it is fully cleaned up. Returns false if that is not due. */
 function removeObject(state: KubeletState, context: Context, worker: Worker): boolean {
   if (worker.stage !== "over" || worker.pod.metadata.deletionTimestamp === undefined) return false
   const body = { kind: "DeleteOptions", apiVersion: "v1", gracePeriodSeconds: 0, preconditions: { uid: worker.uid } }
@@ -227,7 +236,10 @@ function send(
   ask(context, state.net, state.client, state.asker, request, tag)
 }
 
-/** The answer to a write. What was refused because the object is gone, or another one, is dropped; what failed is tried again. */
+/**
+ * Handles the response to a write. It is dropped if the Pod is gone or was replaced, and retried after any other
+ * failure.
+ */
 export function hearWrite(state: KubeletState, context: Context, heard: Heard, { uid, podWrite }: WriteTag): void {
   const { pods } = state
   pods.writing = ""
@@ -237,7 +249,7 @@ export function hearWrite(state: KubeletState, context: Context, heard: Heard, {
     if (podWrite === "status" && said) pods.said.set(uid, Object.freeze({ ...said, ...writtenBy(body) }))
     const worker = pods.workers.get(uid)
     if (podWrite === "status" && worker && removeObject(state, context, worker)) return
-    // A patch that was held up may land on a status that it was not made for, and leave a mixture.
+    // A delayed patch may be applied to a different status than it was computed from, leaving a mix of both.
     if (worker) reconcileLater(state, context, worker)
   } else if (heard.type !== "answer" || ![404, 409, 422].includes(heard.response.status))
     writeAtTurn(state, context, uid)
@@ -251,9 +263,9 @@ function writtenBy(body: JsonObject): Pick<Said, "written" | "writtenRevision"> 
 }
 
 /**
- * The watch shows the Pod: once it shows our own last write, or a newer one, the watch is believed again. Where somebody else has
- * changed what the kubelet has to say (the node lifecycle controller, while nothing was heard of the node), it is put right at the
- * status manager's next turn.
+ * Handles a watch event for the Pod. Once the watch has caught up with the last write, its copy is trusted again. If
+ * another client changed the status (as the node lifecycle controller does for an unreachable node), the next periodic
+ * sync restores it.
  */
 export function seenByWatch(state: KubeletState, context: Context, worker: Worker, revision: string): void {
   const { pods } = state
@@ -270,13 +282,13 @@ function reconcileLater(state: KubeletState, context: Context, worker: Worker): 
   context.timer("pods/reconcile", nextOnGrid(pods.workOrigin, statusPeriod, context.now), { type: "pods/reconcile" })
 }
 
-/** The status manager's turn over all Pods: whatever is not as it was said is written again. */
+/** The periodic sync: queues every Pod whose status in the API server differs from the generated one. */
 export function reconcileTurn(state: KubeletState, context: Context): void {
   for (const worker of state.pods.workers.values())
     if (!worker.deleted && statusPatch(state, worker)) queue(state.pods, context, worker.uid)
 }
 
-/** The server shows the Pod anew: it knows nothing of what was written before. */
+/** Rewrites the status after the API object was recreated, since the new object has none of the earlier writes. */
 export function serveAnew({ pods }: KubeletState, context: Context, uid: string): void {
   const said = pods.said.get(uid)
   if (said?.written) pods.said.set(uid, Object.freeze({ ...said, written: undefined }))

@@ -19,14 +19,14 @@ import { podIn } from "../../containers/runtime/records.ts"
 import { applyFsGroup, storeOwnership } from "../../containers/files/ownership.ts"
 import { tmpfsDirectory } from "../../containers/resources/storage.ts"
 
-/** What became of a Pod's volumes: those that can't be mounted now, and why. */
+/** The result of mounting a Pod's volumes: those that cannot be mounted yet, and why. */
 export interface Mounted {
   readonly failures: readonly (MountFailure & { readonly volume: string })[]
 }
 
 const directory = Object.freeze({ type: "directory" })
 
-/** Everything that a volume or variable of the Pod can be made of, as the kubelet knows it now. */
+/** The current inputs for a Pod's volumes and environment variables. */
 export function sourcesFor(state: KubeletState, { disk }: Context, pod: Pod): Sources {
   const { namespace = "" } = pod.metadata
   return {
@@ -46,7 +46,10 @@ function surroundingsOf({ config }: KubeletState, disk: Disk, pod: Pod): Surroun
   }
 }
 
-/** Mounts the Pod's volumes that are not yet, and brings up to date those whose sources have changed. Upstream: the volume manager's reconciler. */
+/**
+ * Mounts the Pod's unmounted volumes, and updates those whose sources have changed. Upstream: the volume manager's
+ * reconciler.
+ */
 export function mountVolumes(state: KubeletState, context: Context, pod: Pod): Mounted {
   const sources = sourcesFor(state, context, pod)
   const failures = (pod.spec.volumes ?? []).flatMap((volume) => {
@@ -86,7 +89,7 @@ function makeEmptyDir(disk: Disk, key: string, { emptyDir }: Volume, fsGroup: nu
   if (fsGroup !== undefined) applyFsGroup(disk, key, fsGroup)
 }
 
-/** Where a claim's volume is on this node, as containers are led there. */
+/** A link from a Pod's volume directory to where its claim's volume is on this node. */
 export interface Link {
   readonly type: "link"
   readonly path: string
@@ -106,7 +109,9 @@ function nfsError(uid: string, name: string, { server, path }: NonNullable<Volum
   return `mount failed: exit status 32\nMounting command: mount\nMounting arguments: -t nfs ${server}:${path} ${target}\nOutput: mount.nfs: ${output}\n(Orrery: NFS servers are not simulated)`
 }
 
-/** Leads to the volume behind a claim. Network storage of a type that is not simulated is a folder of this node. */
+/**
+ * Links to the volume bound to a claim. Network storage of a type that is not simulated is a directory on this node.
+ */
 function mountClaim(
   state: KubeletState,
   context: Context,
@@ -160,7 +165,7 @@ function publish(context: Context, key: string, link: Link, fsGroup: number | un
   if (fsGroup !== undefined) applyFsGroup(writingThrough(context), normal(link.path), fsGroup)
 }
 
-/** All files change at once; where nothing has changed, nothing is written. */
+/** Replaces all files atomically, and writes nothing if they are unchanged. */
 function writeTree(disk: Disk, key: string, files: Files): void {
   const before = disk.read(key)
   const tree: Tree = { type: "tree", files }
@@ -191,13 +196,16 @@ export function unsimulatedVolumes(context: Context, pod: Pod): readonly Volume[
 export const directoryOf = (uid: string, volume: Volume): string =>
   volumeDirectory(uid, plugins[typeOfVolume(volume)] ?? "empty-dir", volume.name)
 
-/** Where a volume that the kubelet writes has its files. */
+/** The path of the files of a volume whose content the kubelet generates. */
 export const treeOf = (uid: string, volume: Volume): string => `${directoryOf(uid, volume)}/..data`
 
-/** The node's own files, as the kubelet sees them. */
+/** The node's root file system. */
 const nodeFiles = (disk: Disk): ReturnType<typeof fileSystem> => fileSystem({ disk, mounts: [], layer: "", image: {} })
 
-/** Whether what is at the path is of the type that the volume asks for; makes it where it may. Upstream: pkg/volume/hostpath. */
+/**
+ * Checks that a hostPath has the required type, and creates it if the type allows. Returns an error or undefined.
+ * Upstream: pkg/volume/hostpath.
+ */
 function checkHostPath(disk: Disk, { path, type = "" }: NonNullable<Volume["hostPath"]>): string | undefined {
   const files = nodeFiles(disk)
   const isFile = files.read(path) !== undefined
@@ -224,5 +232,5 @@ function checkHostPath(disk: Disk, { path, type = "" }: NonNullable<Volume["host
   }
 }
 
-/** The Pod runs no more: its volumes go. */
+/** Removes the volumes of a Pod that has stopped. */
 export const removeVolumes = ({ disk }: Context, uid: string): void => removeBelow(disk, volumesOf(uid))

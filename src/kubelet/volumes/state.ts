@@ -6,13 +6,13 @@ import type { Informer } from "../../client/informer.ts"
 import type { EventId } from "../../sim/types.ts"
 
 /**
- * The ConfigMaps and Secrets that Pods of this node refer to: each has a watch of its own for as long as a Pod needs it. A node may
- * not read others. Upstream: pkg/kubelet/util/manager, the watch-based manager.
+ * The ConfigMaps and Secrets that this node's Pods reference. Each has its own watch for as long as a Pod needs it,
+ * because a node may not read any others. Upstream: pkg/kubelet/util/manager, the watch-based manager.
  */
 export interface ObjectWatches {
   /** By "plural/namespace/name". */
   readonly informers: Record<string, Informer>
-  /** Turns that wait for one of them, and because of what they were being taken. */
+  /** The sync flows that wait for one of these watches, with the cause of each sync. */
   readonly waiting: Table<number, EventId>
 }
 
@@ -21,7 +21,7 @@ export const newObjectWatches = (): ObjectWatches => ({ informers: {}, waiting: 
 /** A service account's token for one Pod and audience. Frozen. */
 export interface Token {
   readonly text: string
-  /** When the kubelet asks for another: at four fifths of its life, or after a day. */
+  /** When the kubelet renews it: at 80% of its lifetime, or after a day. */
   readonly renewAt: Micros
 }
 

@@ -35,7 +35,7 @@ const volumeMissing = reject(
 const volumes = { group: "", version: "v1", plural: "persistentvolumes", namespaced: false }
 const claims = { ...volumes, plural: "persistentvolumeclaims", namespaced: true }
 
-/** What a Pod's claims have, and which of them wait for its node; or why it has to wait for them. */
+/** A Pod's bound volumes and its claims that wait for a node, or why the Pod cannot be scheduled yet. */
 interface Wanted {
   /** Undefined stands for a volume that does not exist. */
   readonly bound: readonly (Volume | undefined)[]
@@ -43,7 +43,10 @@ interface Wanted {
   readonly why: ReturnType<typeof reject> | undefined
 }
 
-/** A Pod goes where the volumes are that its claims have. Claims of a class that waits for its first consumer get a volume of the node that was chosen, before the Pod is bound. */
+/**
+ * Schedules a Pod where its bound volumes are accessible. Claims of a WaitForFirstConsumer class get a volume for the
+ * chosen node before the Pod is bound.
+ */
 export const volumeBinding = plugin<Wanted & { readonly snapshot: Snapshot }>({
   name,
   preFilter(pod, snapshot) {
@@ -140,7 +143,7 @@ function isOn({ spec }: Volume, node: Node): boolean {
   return !terms || matchesAny(compileTerms(terms), node)
 }
 
-/** A volume of the node for each claim, as far as there are some: no two get the same. */
+/** Picks a distinct available volume on the node for each claim, where there is one. */
 function choose(
   claims: readonly Claim[],
   node: Node,
@@ -155,7 +158,9 @@ function choose(
   })
 }
 
-/** The volume is promised to the claim; where there is none, whoever makes volumes of that class is told for which node. */
+/**
+ * Reserves the volume for the claim. If there is none, annotates the claim with the selected node for the provisioner.
+ */
 function promise(claim: Claim, volume: Volume | undefined, node: string): Write {
   if (volume)
     return {

@@ -1,5 +1,6 @@
-// Writes src/ui/editor/kubernetes-schema.json: the JSON schema by which the page's editor completes and explains, with Kubernetes' own descriptions. A static asset that the
-// page fetches when the editor wakes; the engine never sees it, and it is not committed. The engine judges manifests; this only helps to write them.
+// Writes src/ui/editor/kubernetes-schema.json: the JSON schema for the editor's completion and hover text, with
+// Kubernetes' own descriptions. It is a static asset that the page fetches when the editor loads, and is not committed.
+// The engine validates manifests without it.
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { documentationOf, readModels } from "./models.ts"
@@ -9,14 +10,17 @@ type Schema = Readonly<Record<string, unknown>>
 
 const output = fileURLToPath(new URL("../../ui/editor/kubernetes-schema.json", import.meta.url))
 
-/** Writes the schema unless the one that is there carries the same stamp. */
+/** Writes the schema, unless the existing one has the same stamp. */
 export function generateEditorSchema(stamp: string): void {
   const head = `{"$comment":${JSON.stringify(stamp)},`
   if (existsSync(output) && readFileSync(output, "utf8").startsWith(head)) return
   writeFileSync(output, head + JSON.stringify(editorSchema()).slice(1))
 }
 
-/** The root is one of the kinds, told apart by apiVersion and kind: the language server offers those kinds that fit what is written. */
+/**
+ * The root is a union of all kinds, discriminated by apiVersion and kind. The language server offers those that match
+ * the document.
+ */
 function editorSchema(): Schema {
   const models = readModels()
   const documented = new Map([...models.keys()].map((id) => [id, documentationOf(id)]))
@@ -47,7 +51,8 @@ function definition(id: string, fields: readonly Field[], { description, kind, f
       .filter((field) => field.required && field.name !== "apiVersion" && field.name !== "kind")
       .map(({ name }) => name),
   ]
-  // Words of its own, which nobody sees: the language server breaks off when it looks for some about a key that is not written yet.
+  // `errorMessage` is never shown. Without it, the language server aborts when it builds a message for a key that is
+  // not written yet.
   return {
     title: id.slice(id.lastIndexOf("/") + 1),
     ...(description && { description }),
@@ -73,7 +78,7 @@ const scalars: Readonly<Record<string, Schema>> = {
   j: {},
 }
 
-/** `values` are the only ones that the field may take, where its type names them; for a list they are its items'. */
+/** `values` are the field's enum values, if its type has any. For a list, they apply to its items. */
 function typed(type: Type, values: readonly string[]): Schema {
   if ("ref" in type) return { $ref: reference(type.ref) }
   if ("list" in type) return { type: "array", items: typed(type.list, values) }

@@ -1,5 +1,5 @@
-// Writes src/cluster/engine-id.ts: the hash of everything that can change a history. Recordings name it, so that another build of the engine
-// can say that its history may differ. Called by generate.ts.
+// Writes src/cluster/engine-id.ts: the hash of everything that can change a history. Recordings store it, so that
+// another build of the engine can warn that its history may differ. Called by generate.ts.
 import { createHash } from "node:crypto"
 import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"

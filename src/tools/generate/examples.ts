@@ -1,4 +1,5 @@
-// Writes src/cluster/examples.ts: the manifests of lessons/examples, which lie on the learner's laptop as files. Called by generate.ts.
+// Writes src/cluster/examples.ts: the manifests of lessons/examples, which become files on the learner's laptop. Called
+// by generate.ts.
 import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 

@@ -1,10 +1,11 @@
-// Facts about Kubernetes' types that its published schema leaves out: how a server writes values that say nothing, and how
-// patches merge lists. `generate.ts` adds them to what it reads from kubernetes-models.
+// Facts about Kubernetes' types that its published schema omits: how a server serializes empty values, and how patches
+// merge lists. `generate.ts` adds them to the definitions from kubernetes-models.
 
 /**
- * Where writing differs from the rule for a field's type. `=name` is always written, empty if need be; `~name` only where it
- * says something (not "", 0, false or empty); `?name` whenever it was given. The rule: what is required is `=`, lists, maps and
- * optional texts and booleans are `~`, metadata, spec and status are `=`, all else is `?`.
+ * Exceptions to the default serialization of a field. `=name` is always written, even if empty. `~name` is omitted if
+ * it is "", 0, false or empty. `?name` is written whenever it was set.
+ * By default, required fields and metadata, spec and status are `=`; lists, maps and optional strings and booleans are
+ * `~`; and all others are `?`.
  */
 export const writing = `
 admissionregistration.k8s.io/v1/MatchResources ?matchPolicy
@@ -187,7 +188,10 @@ v1/ServiceStatus =loadBalancer
 v1/ServiceAccount ?automountServiceAccountToken
 `
 
-/** Lists that merge (`name:key`, or `name` for scalars), values replaced whole (`name!`), and unions that name their fields (`name^`). */
+/**
+ * Lists that merge (`name:key`, or `name` for scalars), values that are replaced whole (`name!`), and unions with
+ * retainKeys (`name^`).
+ */
 export const merging = `
 meta/v1/ObjectMeta finalizers ownerReferences:uid
 admissionregistration.k8s.io/v1/MutatingAdmissionPolicySpec matchConditions:name

@@ -1,5 +1,7 @@
-// Writes src/api/schema/definitions.ts, the schema without descriptions that the engine carries, the editor's schema with them (see editor-schema.ts), those of OpenAPI documents (openapi-schemas.ts), src/cluster/examples.ts (see examples.ts), and src/cluster/engine-id.ts (see engine-id.ts). `npm run generate`; whatever builds, tests or
-// checks calls it first. It costs a fifth of a second where something changed, else nothing.
+// `npm run generate`, which every build, test and check runs first. It writes src/api/schema/definitions.ts (the
+// engine's schema, without descriptions), the editor's schema (editor-schema.ts), the OpenAPI schemas
+// (openapi-schemas.ts), src/cluster/examples.ts (examples.ts) and src/cluster/engine-id.ts (engine-id.ts). It takes a
+// fifth of a second if something changed, and no time otherwise.
 import { createHash } from "node:crypto"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
@@ -32,7 +34,7 @@ function generateDefinitions(): void {
   writeFileSync(output, `${stamp}export const definitions = ${JSON.stringify(definitions)}\n`)
 }
 
-/** Tells whether what is there came from these sources. */
+/** A stamp that identifies the sources of a generated file, to detect whether it is up to date. */
 function stampOf(...files: readonly string[]): string {
   const sources = files.map((file) => readFileSync(new URL(file, import.meta.url)))
   return `Generated from kubernetes-models ${modelsVersion}; sources ${createHash("sha256").update(Buffer.concat(sources)).digest("hex").slice(0, 16)}.`
@@ -46,7 +48,10 @@ const table = (text: string): Map<string, string[]> =>
       .map((line) => [line.slice(0, line.indexOf(" ")), line.slice(line.indexOf(" ") + 1).split(" ")]),
   )
 
-/** One definition a line: `apps/v1/Scale !=name:s ~items:[@v1/Pod*name`. The notation is explained in src/api/schema/definition.ts. */
+/**
+ * One definition per line: `apps/v1/Scale !=name:s ~items:[@v1/Pod*name`. The notation is explained in
+ * src/api/schema/definition.ts.
+ */
 function definitionLines(models: Models): string[] {
   const [exceptions, merges] = [table(writing), table(merging)]
   const numbers = new Map([...models.keys()].map((id, i) => [id, i.toString(36)]))

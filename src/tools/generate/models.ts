@@ -1,4 +1,5 @@
-// Reads kubernetes-models' declarations and validators into plain definitions: names, types, formats, what is required.
+// Reads kubernetes-models' declarations and validators into plain definitions: names, types, formats and required
+// fields.
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 
@@ -15,10 +16,10 @@ export type Type =
   | { readonly list: Type }
   | { readonly map: Type }
 
-/** What the declarations say to people about one definition: its sentence, each field's, and the words that a field may hold. */
+/** A definition's documentation: its description, and each field's description and enum values. */
 export interface Documentation {
   readonly description: string
-  /** Set for what a manifest can hold: a type that names its own kind. */
+  /** Set only for top-level types, which name their own kind and can appear in a manifest. */
   readonly kind: string | undefined
   readonly fields: ReadonlyMap<string, { readonly description: string; readonly values: readonly string[] }>
 }
@@ -28,12 +29,12 @@ const [models, machinery] = [`${packages}kubernetes-models/`, `${packages}@kuber
 
 export const modelsVersion = (JSON.parse(readFileSync(`${models}package.json`, "utf8")) as { version: string }).version
 
-/** "apps/v1/Deployment" → fields, for every stable version that the package has, and what they refer to. */
+/** "apps/v1/Deployment" → fields, for every type in the package's stable versions and the types that they refer to. */
 export function readModels(): Map<string, readonly Field[]> {
   return readFrom([...modelIds().filter((id) => !id.endsWith("List")), "meta/v1/DeleteOptions"])
 }
 
-/** The same for the lists of these, and for what a server says besides. */
+/** Like `readModels`, for the list types and for other server responses such as Status. */
 export function listModels(): Map<string, readonly Field[]> {
   const besides = ["Status", "WatchEvent", "APIGroup", "APIGroupList", "APIResourceList", "APIVersions"].map(
     (name) => `meta/v1/${name}`,
@@ -53,7 +54,7 @@ function readFrom(ids: readonly string[]): Map<string, readonly Field[]> {
   return found
 }
 
-/** What the package declares in stable versions. */
+/** The types that the package declares in stable versions. */
 function modelIds(): string[] {
   return versionFolders().flatMap((folder) =>
     readdirSync(models + folder).flatMap((file) => {
@@ -77,7 +78,7 @@ function versionFolders(): string[] {
     .sort()
 }
 
-// Types with an own way of being written; their letters are those of src/api/schema/definition.ts.
+// Types with a custom serialization. Their letters are those of src/api/schema/definition.ts.
 const wellKnown: Readonly<Record<string, string>> = {
   "meta/v1/Time": "t",
   "meta/v1/MicroTime": "m",
@@ -130,7 +131,7 @@ export function documentationOf(id: string): Documentation {
   }
 }
 
-/** A comment as the text that it was made of: without its stars, its tags and what was escaped for their sake. */
+/** A doc comment's plain text, without its asterisks, tags and escapes. */
 const plain = (comment: string): string =>
   comment
     .split("\n")
@@ -174,7 +175,7 @@ function resolve(id: string, from: string): string {
   return new URL(plain, `file:///${id}`).pathname.slice(1)
 }
 
-// Written out in the package, as it has no name for a claim without required fields.
+// The package inlines this type, because it has no name for a claim without required fields.
 const writtenOut: Readonly<Record<string, Type>> = {
   "apps/v1/StatefulSetSpec/volumeClaimTemplates": { list: { ref: "v1/PersistentVolumeClaim" } },
 }
@@ -187,7 +188,7 @@ function typeOf(text: string, imports: ReadonlyMap<string, string>, format: stri
   if (map !== undefined) return { map: typeOf(map, imports, format) }
   const ref = imports.get(trimmed)
   if (ref) return wellKnown[ref] ? { scalar: wellKnown[ref] } : { ref }
-  // A literal, a union of literals, or the like of IDeployment["kind"].
+  // A literal, a union of literals, or an indexed type such as IDeployment["kind"].
   if (/^("[^"]*"( \| )?)+$/.test(trimmed) || /^I\w+\["\w+"\]$/.test(trimmed) || trimmed === "string")
     return { scalar: format === "byte" ? "y" : "s" }
   if (trimmed === "boolean") return { scalar: "b" }

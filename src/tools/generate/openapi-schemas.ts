@@ -1,5 +1,6 @@
-// Writes src/api/openapi/schemas.ts: the schemas of all types in the manner of OpenAPI v3, with Kubernetes' own descriptions and merge facts. The API server's documents and
-// `kubectl explain` are made of it. It is not committed, and the engine loads it only when somebody asks for a document.
+// Writes src/api/openapi/schemas.ts: the OpenAPI v3 schemas of all types, with Kubernetes' own descriptions and merge
+// strategies. The API server's OpenAPI documents and `kubectl explain` are built from it. It is not committed, and the
+// engine loads it only when a document is requested.
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { schemaName } from "../../api/openapi/names.ts"
@@ -11,7 +12,7 @@ type Schema = Readonly<Record<string, unknown>>
 
 const output = fileURLToPath(new URL("../../api/openapi/schemas.ts", import.meta.url))
 
-/** Writes the schemas unless those that are there carry the same stamp. */
+/** Writes the schemas, unless the existing ones have the same stamp. */
 export function generateOpenApiSchemas(stamp: string): void {
   const head = `export const stamp = ${JSON.stringify(stamp)}\n`
   if (existsSync(output) && readFileSync(output, "utf8").startsWith(head)) return
@@ -42,7 +43,7 @@ const factsOf = (text: string): Map<string, string[]> =>
       .map((line) => [line.slice(0, line.indexOf(" ")), line.split(" ").slice(1)]),
   )
 
-/** Types with an own way of being written. */
+/** Types with a custom serialization. */
 const scalarTypes: Readonly<Record<string, Schema>> = {
   "meta/v1/Time": { type: "string", format: "date-time" },
   "meta/v1/MicroTime": { type: "string", format: "date-time" },
@@ -51,7 +52,7 @@ const scalarTypes: Readonly<Record<string, Schema>> = {
   "runtime/RawExtension": { type: "object" },
   "apiextensions.k8s.io/v1/JSON": {},
   "util/intstr/IntOrString": { format: "int-or-string", oneOf: [{ type: "integer" }, { type: "string" }] },
-  // Its own description is an essay.
+  // Upstream's description is too long.
   "api/resource/Quantity": {
     description:
       "Quantity is a number that may end in a unit: m for thousandths, k, M, G for powers of 1000, Ki, Mi, Gi for powers of 1024.",
@@ -74,7 +75,7 @@ const scalars: Readonly<Record<string, Schema>> = {
   j: {},
 }
 
-/** Fields that hold any value have types of different names. */
+/** The type names of the fields that hold arbitrary JSON. */
 const anyValues: Readonly<Record<string, string>> = {
   fieldsV1: "meta/v1/FieldsV1",
   object: "runtime/RawExtension",
@@ -104,7 +105,7 @@ function schemaOf(id: string, fields: readonly Field[], merges: readonly string[
 const isKind = ({ kind }: Documentation): boolean => kind !== undefined
 const describedAs = (description: string): Schema => (description ? { description } : {})
 
-// Of these two the declarations say nothing: every kind has them.
+// Every kind has these two fields, but the declarations do not describe them.
 const typeMeta: Readonly<Record<string, string>> = {
   apiVersion:
     "APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources",
@@ -143,7 +144,10 @@ function mergeFacts(name: string, type: Type, merges: readonly string[]): Schema
   }
 }
 
-/** `values` are the only ones that the field may take; for a list they are its items'. `written`: also where it says nothing. */
+/**
+ * `values` are the field's enum values; for a list, they apply to its items. `written` means that it is serialized even
+ * if empty.
+ */
 function typed(type: Type, values: readonly string[], written: boolean, field = ""): Schema {
   if ("ref" in type)
     return written
@@ -157,7 +161,7 @@ function typed(type: Type, values: readonly string[], written: boolean, field = 
   return { ...scalars[type.scalar], ...(written && emptyOf(type.scalar)), ...(values.length > 0 && { enum: values }) }
 }
 
-/** A type as lists and maps hold it. */
+/** The schema of a list item or map value. */
 function element(type: Type, values: readonly string[]): Schema {
   if ("scalar" in type && named[type.scalar]) return { $ref: reference(named[type.scalar] as string) }
   return typed(type, values, true)

@@ -102,7 +102,7 @@ async function regrade(): Promise<void> {
   const { scenario, submissions } = grading.getState()
   grading.setState({ grades: [] })
   if (!scenario || submissions.length === 0) return
-  // The cluster behind the sheet would take a core.
+  // Otherwise the cluster behind the sheet would occupy a CPU core.
   pace(false, 1)
   grading.setState({ done: 0 })
   const sorted = submissions.toSorted((a, b) => a.file.localeCompare(b.file))

@@ -3,7 +3,7 @@ import type { ApiObject } from "../../meta.ts"
 const prefix = "nginx.ingress.kubernetes.io/"
 const tlsAnnotations = ["ssl-redirect", "force-ssl-redirect"]
 
-/** Annotations that configure an ingress controller or cert-manager. Others are only notes. */
+/** Annotations that configure an ingress controller or cert-manager. Others are informational. */
 const isSetting = (name: string): boolean =>
   /(^|\.)ingress\.kubernetes\.io\/|^(nginx\.org|cert-manager\.io|haproxy\.org|konghq\.com)\/|^kubernetes\.io\/tls-acme$/.test(
     name,

@@ -11,7 +11,10 @@ const connections = ["exec", "attach", "portforward", "proxy"]
 export const isConnect = ({ config, info }: Exchange): boolean =>
   !config.firstRelease && connections.includes(info.subresource)
 
-/** Shows a CONNECT request, such as `kubectl exec`, to validating policies and webhooks. Its object is its options. */
+/**
+ * Passes a CONNECT request, such as `kubectl exec`, to validating policies and webhooks. The admitted object is the
+ * request's options.
+ */
 export function* admitConnect(exchange: Exchange): Asking<Status | undefined> {
   const { query, subresource } = exchange.info
   const container = first(query, "container")

@@ -1,6 +1,9 @@
 import { isObject, type Json, type JsonObject } from "../../../../base/json.ts"
 
-/** Fields of a Pod's spec that nothing acts on, and why not; paths as in `Kind.notSimulated`. Who makes one work takes its line away. */
+/**
+ * Pod spec fields that have no effect, each with the reason. Paths are as in `Kind.notSimulated`. Remove an entry when
+ * you implement its field.
+ */
 export const podNotSimulated: Readonly<Record<string, string>> = {
   schedulingGroup: "Pods are scheduled individually, not as a group",
   runtimeClassName: "every runtime handler runs as runc",
