@@ -221,7 +221,7 @@ test.each([
   expect(run({}, ...line.split(" "))).toEqual({ stdout: "", stderr: expect.stringContaining(message), exit: 1 })
 })
 
-describe.skipIf(!isInstalled("helm"))(
+describe.skipIf(!isInstalled("helm", /Version:"v4\./))(
   "compared with the real helm (needs version 4 on PATH)",
   { timeout: 30_000 },
   () => {

@@ -45,9 +45,14 @@ export function runOffline(flow: Run<number>, files: Files): ToolResult {
   return { ...output, exit: step.value }
 }
 
-export const isInstalled = (program: string): boolean => spawnSync(program, ["version"]).status === 0
+/** Whether a program is on the PATH in a version that `version` matches. */
+export const isInstalled = (program: string, version: RegExp): boolean =>
+  version.test(runInstalled(program, ["version"], {}).stdout)
 
-/** Runs a real program on a copy of `files`, without access to the user's clusters or settings. */
+/**
+ * Runs a real program on a copy of `files`, without the user's clusters or settings. Pass only commands that need no
+ * server: with an empty kubeconfig, Helm falls back to localhost:8080.
+ */
 export function runInstalled(program: string, argv: readonly string[], files: Files): ToolResult {
   const folder = mkdtempSync(join(tmpdir(), "orrery-tool-"))
   try {
@@ -55,8 +60,9 @@ export function runInstalled(program: string, argv: readonly string[], files: Fi
       mkdirSync(dirname(join(folder, path)), { recursive: true })
       writeFileSync(join(folder, path), text, path.endsWith(".tgz") ? "latin1" : "utf8")
     }
-    const env = { PATH: process.env["PATH"], HOME: folder }
-    const { stdout, stderr, status } = spawnSync(program, argv, { cwd: folder, env, encoding: "utf8" })
+    const env = { PATH: process.env["PATH"], HOME: folder, KUBECONFIG: join(folder, "kubeconfig") }
+    const { stdout, stderr, status, error } = spawnSync(program, argv, { cwd: folder, env, encoding: "utf8" })
+    if (error) return { stdout: "", stderr: error.message, exit: -1 }
     return { stdout, stderr: stderr.replaceAll(folder, "/work"), exit: status ?? -1 }
   } finally {
     rmSync(folder, { recursive: true })

@@ -191,7 +191,7 @@ expect ^error: unable to find one of 'kustomization.yaml'.* in directory '/home/
   expect(runCase(session)).toEqual([])
 })
 
-describe.skipIf(!isInstalled("kustomize"))("compared with the real kustomize (needs it on PATH)", () => {
+describe.skipIf(!isInstalled("kustomize", /\bv?5\.\d/))("compared with the real kustomize (needs version 5 on PATH)", () => {
   test.each(builds)("%s", (_, text) => {
     const files = overlay(text)
     expect(run(files, "build", "overlay")).toEqual(runInstalled("kustomize", ["build", "overlay"], files))
