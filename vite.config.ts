@@ -3,28 +3,35 @@ import tailwindcss from "@tailwindcss/vite"
 import react from "@vitejs/plugin-react"
 import { defineConfig, type Plugin } from "vite"
 import { generate } from "./src/tools/generate/generate.ts"
+import { recordPackages } from "./src/tools/licenses/bundled-packages.ts"
 import { site } from "./src/tools/site.ts"
 
 generate()
 
+/** The packages in the page and its workers, for the licences page. */
+const packages = new Set<string>()
+
 // Relative URLs, so that a build works from any folder of any host, and from a disk.
 export default defineConfig({
   base: "./",
-  plugins: [react(), tailwindcss(), looserPolicyWhileDeveloping(), site()],
+  plugins: [react(), tailwindcss(), looserPolicyWhileDeveloping(), recordPackages(packages), site(packages)],
   // `npm run bench` checks the compressed sizes. Vite's own limit applies to uncompressed chunks.
   build: {
     outDir: "dist",
     target: "es2023",
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 4_000,
-    license: { fileName: "third-party-licenses.md" },
     rolldownOptions: {
       checks: { pluginTimings: false },
       input: ["index.html", "frame.html"],
     },
   },
   // One file: WebKit evaluates a worker's entry module a second time when a lazy chunk imports from it.
-  worker: { format: "es", rolldownOptions: { checks: { pluginTimings: false }, output: { codeSplitting: false } } },
+  worker: {
+    format: "es",
+    plugins: () => [recordPackages(packages)],
+    rolldownOptions: { checks: { pluginTimings: false }, output: { codeSplitting: false } },
+  },
   // monaco-yaml's worker imports a path that monaco-editor removed in 0.55.
   // Lessons are parsed in a worker, which has no document to decode entities such as &amp;, so use the package's Node
   // build with its lookup table.

@@ -2,6 +2,7 @@
 export const help = {
   open: "Help and shortcuts",
   real: "What is simulated",
+  licenses: "Licences",
   version: "Orrery {{version}}",
   press: {
     palette: "Command palette",

@@ -7,7 +7,7 @@ import { generate } from "./generate/generate.ts"
 import { listFiles } from "./site-files.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
-const sourceFiles = ["package-lock.json", "vite.config.ts", "e2e/site.config.ts", "index.html", "frame.html"]
+const sourceFiles = ["package-lock.json", "LICENSE", "vite.config.ts", "e2e/site.config.ts", "index.html", "frame.html"]
 const sourceDirectories = ["src", "lessons", "scenario-archive", "public", "e2e/stage"]
 const notInSite = /^src\/(cli|serve|bench|testing)\/|\.test\.tsx?$/
 

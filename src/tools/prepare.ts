@@ -1,10 +1,14 @@
 // Builds what the package ships: the site in lib/site, and the CLI with its dependencies bundled in lib/cli.
 // This is npm's `prepare` script, the only one that runs both for `npm pack` and for an install from a Git URL.
-import { copyFileSync, realpathSync } from "node:fs"
+import { copyFileSync, realpathSync, writeFileSync } from "node:fs"
 import { join, relative } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build, normalizePath, type Plugin } from "vite"
 import { buildSite } from "./build-site.ts"
+import { recordPackages } from "./licenses/bundled-packages.ts"
+import { noticesFor } from "./licenses/notices.ts"
+import { noticesText } from "./licenses/render.ts"
+import { unlistedPackages } from "./licenses/unlisted-packages.ts"
 
 const root = realpathSync(fileURLToPath(new URL("../..", import.meta.url)))
 
@@ -29,18 +33,18 @@ const sourceUrls: Plugin = {
 
 if (!isInstallInClone()) {
   await buildSite()
+  const packages = new Set<string>()
   await build({
     root,
     configFile: false,
     publicDir: false,
     logLevel: "warn",
-    plugins: [sourceUrls],
+    plugins: [sourceUrls, recordPackages(packages)],
     ssr: { noExternal: true },
     build: {
       ssr: true,
       outDir: "lib/cli",
       target: "node20.19",
-      license: { fileName: "third-party-licenses.md" },
       rolldownOptions: {
         input: ["src/cli/main.ts", "src/cli/grade/grade-worker.ts"],
         checks: { pluginTimings: false },
@@ -49,4 +53,7 @@ if (!isInstallInClone()) {
     },
   })
   copyFileSync(join(root, "node_modules/quickjs-wasi/quickjs.wasm"), join(root, "lib/cli/quickjs.wasm"))
+  writeFileSync(join(root, "lib/cli/licenses.txt"), noticesText(noticesFor(packages)))
+  const unlisted = unlistedPackages(join(root, "lib/cli"))
+  if (unlisted.length > 0) throw new Error(`lib/cli/licenses.txt omits ${unlisted.join(", ")}`)
 }

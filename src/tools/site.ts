@@ -4,31 +4,37 @@ import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs"
 import { join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build, type Plugin } from "vite"
+import { recordPackages } from "./licenses/bundled-packages.ts"
+import { noticesFor } from "./licenses/notices.ts"
+import { noticesPage } from "./licenses/render.ts"
 import { offlineManifestLine, offlineManifestOf, readSite, type OfflineManifest, type SiteFiles } from "./site-files.ts"
 import type * as SiteArchive from "./site-archive.ts"
 import type * as SiteCourse from "./site-course.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
+const serviceWorkerEntry = join(root, "src/ui/offline/worker.ts")
 const read = (path: string): string => readFileSync(join(root, path), "utf8")
 
-export function site(): Plugin {
+/** `packages` holds the packages in the page and its workers. Those in the scripts built here are added to it. */
+export function site(packages: Set<string>): Plugin {
   let folder = ""
   return {
     name: "site",
     configResolved: ({ root: from, build: { outDir } }) => void (folder = resolve(from, outDir)),
     async writeBundle() {
       const write = (name: string, text: string): void => writeFileSync(join(folder, name), text)
-      write("embed.js", await embedScript())
+      const plugins = [recordPackages(packages)]
+      write("embed.js", await embedScript(plugins))
       write("embed.d.ts", read("src/protocol/embed.ts"))
-      // Vite lists the licenses of bundled code, but not of assets.
-      write("quickjs-license.txt", read("node_modules/quickjs-wasi/LICENSE"))
-      write("scorm.js", await classic(join(root, "src/embed/scorm.ts")))
+      write("scorm.js", await classic(join(root, "src/embed/scorm.ts"), plugins))
       for (const name of ["course", "scenario-archive"]) mkdirSync(join(folder, name), { recursive: true })
       for (const [path, content] of [...(await builtinCourse()), ...(await scenarioArchive())])
         write(path, String(content))
-      await writeSandboxed(folder, write)
-      const { version, files } = offlineManifestOf(readSite(folder))
-      write("sw.js", await serviceWorkerFor(version, files))
+      await writeSandboxed(folder, write, plugins)
+      // The licences cover the service worker, and the service worker caches the licences.
+      const serviceWorker = await classic(serviceWorkerEntry, plugins)
+      write("licenses.html", noticesPage(noticesFor(packages)))
+      write("sw.js", withManifest(serviceWorker, offlineManifestOf(readSite(folder))))
     },
     // The development server builds the embed script on each request.
     configureServer: ({ middlewares }) => {
@@ -47,6 +53,9 @@ export function site(): Plugin {
           next,
         )
       })
+      middlewares.use("/licenses.html", (_request, response) =>
+        response.end("The licences page lists what a build contains. Run `npm run build` to generate it."),
+      )
       middlewares.use(
         "/embed.js",
         (_request, response) =>
@@ -71,7 +80,8 @@ async function scenarioArchive(): Promise<SiteFiles> {
 }
 
 /** The script that other pages load to embed clusters. */
-export const embedScript = (): Promise<string> => classic(join(root, "src/embed/loader.ts"))
+export const embedScript = (plugins: readonly Plugin[] = []): Promise<string> =>
+  classic(join(root, "src/embed/loader.ts"), plugins)
 
 /**
  * Bundles a module and its imports into one classic script. Modules load only from the same origin or with CORS, which
@@ -105,7 +115,11 @@ async function classic(entry: string, plugins: readonly Plugin[] = []): Promise<
  * Writes the document for a frame without an origin. It shares the build's styles and engine. Font files would need an
  * origin, so the Latin fonts are inlined in the stylesheet.
  */
-async function writeSandboxed(folder: string, write: (name: string, text: string) => void): Promise<void> {
+async function writeSandboxed(
+  folder: string,
+  write: (name: string, text: string) => void,
+  plugins: readonly Plugin[],
+): Promise<void> {
   const assets = readdirSync(join(folder, "assets"))
   const asset = (name: string): Buffer => readFileSync(join(folder, "assets", name))
   const styles = assets
@@ -122,11 +136,11 @@ async function writeSandboxed(folder: string, write: (name: string, text: string
         (_, font: string) => `url(data:font/woff2;base64,${asset(font).toString("base64")})`,
       ),
   )
-  write("sandboxed-engine.js", await classic(join(folder, "assets", engine)))
+  write("sandboxed-engine.js", await classic(join(folder, "assets", engine), plugins))
   const quickJs = assets.find((name) => /^quickjs.*\.wasm$/.test(name))
   if (quickJs === undefined) throw new Error("the interpreter for operators was not built")
   write("sandboxed-quickjs.js", `self.quickJsBase64 = "${asset(quickJs).toString("base64")}"\n`)
-  write("sandboxed.js", await classic(join(root, "src/ui/entry/sandboxed.tsx"), [lean]))
+  write("sandboxed.js", await classic(join(root, "src/ui/entry/sandboxed.tsx"), [lean, ...plugins]))
   const classicTags = '<link rel="stylesheet" href="assets/sandboxed.css" /><script defer src="sandboxed.js"></script>'
   write(
     "sandboxed.html",
@@ -150,4 +164,7 @@ const lean: Plugin = {
 
 /** The service worker script for one build. */
 export const serviceWorkerFor = async (version: string, files: OfflineManifest["files"]): Promise<string> =>
-  `${offlineManifestLine({ version, files })}\n${await classic(join(root, "src/ui/offline/worker.ts"))}`
+  withManifest(await classic(serviceWorkerEntry), { version, files })
+
+const withManifest = (script: string, manifest: OfflineManifest): string =>
+  `${offlineManifestLine(manifest)}\n${script}`

@@ -191,35 +191,38 @@ expect ^error: unable to find one of 'kustomization.yaml'.* in directory '/home/
   expect(runCase(session)).toEqual([])
 })
 
-describe.skipIf(!isInstalled("kustomize", /\bv?5\.\d/))("compared with the real kustomize (needs version 5 on PATH)", () => {
-  test.each(builds)("%s", (_, text) => {
-    const files = overlay(text)
-    expect(run(files, "build", "overlay")).toEqual(runInstalled("kustomize", ["build", "overlay"], files))
-  })
-
-  test.each(failures)("%s is refused", (text, message) => {
-    expect(runInstalled("kustomize", ["build", "overlay"], overlay(text)).stderr).toContain(message)
-  })
-
-  for (const project of ["metrics-server", "online-boutique", "podinfo"]) {
-    const folder = sharedFolder(`manifests/apps/${project}`)
-    test.skipIf(!folder)(`the kustomizations of ${project} (needs ORRERY_SHARED)`, { timeout: 120_000 }, () => {
-      // Our YAML reader adds a missing final newline to a block scalar, as kubectl's does and Kustomize's does not.
-      const texts = Object.entries(readTree(folder ?? ""))
-      const files = Object.fromEntries(texts.map(([path, text]) => [path, text.replace(/\n?$/, "\n")]))
-      // The real one folds long lines, so objects are compared instead of text.
-      const outcome = ({ stdout, exit }: ToolResult): unknown => [
-        exit,
-        readDocuments(stdout).documents.map(({ value }) => value),
-      ]
-      const directories = Object.keys(files)
-        .filter((path) => path.endsWith("kustomization.yaml"))
-        .map(directoryName)
-      expect(directories).not.toEqual([])
-      for (const directory of directories) {
-        const real = runInstalled("kustomize", ["build", directory], files)
-        expect.soft(outcome(run(files, "build", directory)), directory).toEqual(outcome(real))
-      }
+describe.skipIf(!isInstalled("kustomize", /\bv?5\.\d/))(
+  "compared with the real kustomize (needs version 5 on PATH)",
+  () => {
+    test.each(builds)("%s", (_, text) => {
+      const files = overlay(text)
+      expect(run(files, "build", "overlay")).toEqual(runInstalled("kustomize", ["build", "overlay"], files))
     })
-  }
-})
+
+    test.each(failures)("%s is refused", (text, message) => {
+      expect(runInstalled("kustomize", ["build", "overlay"], overlay(text)).stderr).toContain(message)
+    })
+
+    for (const project of ["metrics-server", "online-boutique", "podinfo"]) {
+      const folder = sharedFolder(`manifests/apps/${project}`)
+      test.skipIf(!folder)(`the kustomizations of ${project} (needs ORRERY_SHARED)`, { timeout: 120_000 }, () => {
+        // Our YAML reader adds a missing final newline to a block scalar, as kubectl's does and Kustomize's does not.
+        const texts = Object.entries(readTree(folder ?? ""))
+        const files = Object.fromEntries(texts.map(([path, text]) => [path, text.replace(/\n?$/, "\n")]))
+        // The real one folds long lines, so objects are compared instead of text.
+        const outcome = ({ stdout, exit }: ToolResult): unknown => [
+          exit,
+          readDocuments(stdout).documents.map(({ value }) => value),
+        ]
+        const directories = Object.keys(files)
+          .filter((path) => path.endsWith("kustomization.yaml"))
+          .map(directoryName)
+        expect(directories).not.toEqual([])
+        for (const directory of directories) {
+          const real = runInstalled("kustomize", ["build", directory], files)
+          expect.soft(outcome(run(files, "build", directory)), directory).toEqual(outcome(real))
+        }
+      })
+    }
+  },
+)

@@ -1,9 +1,10 @@
 import { sayText } from "../../messages/say.ts"
+import { siteUrl } from "../state/site-url.ts"
 
 /** Loads a file of the site's course (see tools/site-course.ts). Unlike `fetch`, a script works in a sandboxed frame. */
 export async function loadSiteData<T>(path: string): Promise<T> {
   const script = document.createElement("script")
-  script.src = `${import.meta.env.DEV ? "/" : (document.documentElement.dataset["base"] ?? "")}${path}`
+  script.src = siteUrl(path)
   await new Promise((resolve) => {
     script.addEventListener("load", resolve)
     script.addEventListener("error", resolve)

@@ -6,6 +6,7 @@ import { diagramKeys, keyOf, offeredActions, pageActions } from "../palette/of-p
 import { useText } from "../text.ts"
 import { isLive } from "../state/is-live.ts"
 import { settings, useSettings } from "../state/settings.ts"
+import { siteUrl } from "../state/site-url.ts"
 import { MarkSign } from "../timeline/mark-sign.tsx"
 import type { Sort } from "../timeline/marks.ts"
 import { Key } from "../widgets/icon-button.tsx"
@@ -42,12 +43,15 @@ export function Help() {
       >
         <X size={16} aria-hidden="true" />
       </button>
-      <p className="mt-2 flex gap-4 text-accent *:underline *:underline-offset-2">
+      <p className="mt-2 flex flex-wrap gap-x-4 text-accent *:underline *:underline-offset-2">
         <button type="button" onClick={pageActions.glossary.run}>
           {t("glossary>title")}
         </button>
-        <a href="real.html" target="_blank" rel="noreferrer">
+        <a href={siteUrl("real.html")} target="_blank" rel="noreferrer">
           {t("help>real")}
+        </a>
+        <a href={siteUrl("licenses.html")} target="_blank" rel="noreferrer">
+          {t("help>licenses")}
         </a>
       </p>
       <div className="mt-3 grid gap-x-10 gap-y-5 sm:grid-cols-2">
