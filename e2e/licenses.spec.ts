@@ -22,6 +22,7 @@ const notBundled: readonly string[] = [
   "marked",
   "dompurify",
   // Imported only for types, or for constants in development builds.
+  "@radix-ui/rect",
   "monaco-types",
   "vscode-languageserver-protocol",
   "micromark-util-types",
