@@ -40,6 +40,7 @@ test("the checks report each kind that has not converged", () => {
       "PodDisruptionBudget",
       "ResourceQuota",
       "Service",
+      "Lease",
     ]),
   )
 })

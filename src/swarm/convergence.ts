@@ -3,10 +3,20 @@ import { isReady, type Pod } from "../api/kinds/core/pod/types.ts"
 import type { Service } from "../api/kinds/core/service/service.ts"
 import type { EndpointSlice } from "../api/kinds/discovery/endpoint-slice.ts"
 import type { ApiObject } from "../api/meta.ts"
+import type { VolumeAttachment } from "../api/rules/csi.ts"
+import { parseInstant } from "../base/instant.ts"
+import { seconds } from "../base/time.ts"
+import { epochMicros } from "../cluster/epoch.ts"
 import type { Kernel } from "../sim/kernel.ts"
 import { cloudProblems } from "./cloud-convergence.ts"
 import { ClusterObjects, describe, hasCondition, isTerminal } from "./cluster-objects.ts"
 import { workloads } from "./workloads/index.ts"
+
+type Lease = ApiObject & { readonly spec?: { readonly renewTime?: string } }
+type Claim = ApiObject & { readonly spec?: { readonly volumeName?: string } }
+
+const leaderLeases = ["kube-controller-manager", "kube-scheduler"]
+const leaseAgeMax = seconds(15)
 
 /** How a cluster differs from its desired state, one sentence each. Empty once it has converged. */
 export function convergenceProblems(kernel: Kernel): readonly string[] {
@@ -15,12 +25,14 @@ export function convergenceProblems(kernel: Kernel): readonly string[] {
   const pods = objects.ofKind<Pod>("Pod")
   return [
     ...objects.ofKind<Node>("Node").flatMap(nodeProblems),
+    ...staleLeases(objects, epochMicros + kernel.now),
     ...cloudProblems(kernel),
     ...garbageProblems(objects.all),
     // Every check runs for every seed, because add-ons are workloads too.
     ...workloads.flatMap((workload) => workload.problems?.(objects) ?? []),
     ...pods.flatMap(podProblems),
     ...addressConflicts(pods),
+    ...unusedAttachments(objects),
     ...objects.ofKind<Service>("Service").flatMap((service) => serviceProblems(service, objects)),
   ]
 }
@@ -31,6 +43,15 @@ function nodeProblems(node: Node): readonly string[] {
     ...(hasCondition(node, "Ready") ? [] : [`${describe(node)} is not Ready`]),
     ...taints.map(({ key }) => `${describe(node)} has the taint ${key}`),
   ]
+}
+
+/** While the control plane is down, etcd keeps the last statuses, which may all look healthy. Only the Leases show it. */
+function staleLeases(objects: ClusterObjects, nowMicros: number): readonly string[] {
+  return objects
+    .ofKind<Lease>("Lease")
+    .filter(({ metadata }) => metadata.namespace === "kube-node-lease" || leaderLeases.includes(metadata.name))
+    .filter(({ spec }) => nowMicros - (parseInstant(spec?.renewTime ?? "") ?? 0) > leaseAgeMax)
+    .map((lease) => `${describe(lease)} is not being renewed`)
 }
 
 function garbageProblems(all: readonly ApiObject[]): readonly string[] {
@@ -59,6 +80,24 @@ function addressConflicts(pods: readonly Pod[]): readonly string[] {
     podsByAddress.set(address, pod)
     return other ? [`${describe(pod)} and ${describe(other)} have the same address ${address}`] : []
   })
+}
+
+/** A disk that its node never unmounted is detached by force, after six minutes. */
+function unusedAttachments(objects: ClusterObjects): readonly string[] {
+  const claims = objects.ofKind<Claim>("PersistentVolumeClaim")
+  const isUsed = ({ spec: { nodeName, source } }: VolumeAttachment): boolean => {
+    const claim = claims.find(({ spec }) => spec?.volumeName === source.persistentVolumeName)
+    const pods = claim
+      ? objects.podsMatching(claim).filter((pod) => pod.spec.nodeName === nodeName && !isTerminal(pod))
+      : []
+    return pods.some(({ spec }) =>
+      spec.volumes?.some((each) => each.persistentVolumeClaim?.claimName === claim?.metadata.name),
+    )
+  }
+  return objects
+    .ofKind<VolumeAttachment>("VolumeAttachment")
+    .filter((attachment) => !isUsed(attachment))
+    .map((attachment) => `${describe(attachment)} remains on ${attachment.spec.nodeName}, where no Pod uses it`)
 }
 
 function serviceProblems(service: Service, objects: ClusterObjects): readonly string[] {

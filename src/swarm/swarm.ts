@@ -22,6 +22,8 @@ export interface SwarmResult {
 /** Several waits of five minutes can follow each other: a toleration, a pressure condition, a restart backoff. */
 const deadline = plus(faultsEnd, seconds(1_500))
 const pollInterval = seconds(10)
+/** Status writes that failed during an outage are retried within this time. */
+const lastWritesDuration = seconds(30)
 const idleDuration = seconds(120)
 /** An idle cluster still renews Leases, reports node status and expires Events. */
 const kindsWrittenWhenIdle: readonly unknown[] = ["Lease", "Node", "Event"]
@@ -75,7 +77,7 @@ function probeProblems(cluster: SwarmCluster, { command, problem }: Probe): read
 }
 
 function idleProblems(cluster: SwarmCluster): readonly string[] {
-  cluster.run(pollInterval)
+  cluster.run(lastWritesDuration)
   return cluster
     .run(idleDuration)
     .filter(({ object, before }) => !kindsWrittenWhenIdle.includes((object ?? before)?.["kind"]))
