@@ -1,7 +1,7 @@
-import { readFileSync, writeFileSync } from "node:fs"
 import { isDeepStrictEqual } from "node:util"
-import { afterAll, describe, expect, test } from "vitest"
+import { describe, expect, test } from "vitest"
 import type { Json } from "../base/json.ts"
+import { expectKnownFailures, readKnownFailures } from "../testing/known-failures.ts"
 import { readTable } from "../testing/tables.ts"
 import { instant } from "../base/instant.ts"
 import type { Kind, RequestContext } from "./kind.ts"
@@ -212,10 +212,9 @@ const groups = [
   "apiextensions",
 ]
 const listFile = new URL("./rest-failing.txt", import.meta.url)
-const failing = new Set(readFileSync(listFile, "utf8").split("\n").filter(Boolean))
+const failing = readKnownFailures(listFile)
 
 describe("responses of a 1.36 server to creates and updates", () => {
-  const stillFailing: string[] = []
   const tables = new Map(
     groups.map((group) => [group, readTable(`rest-${group}`) as unknown as RestCase[] | undefined]),
   )
@@ -225,26 +224,17 @@ describe("responses of a 1.36 server to creates and updates", () => {
       continue
     }
     test(`${group}: every case matches, except exactly the known failures`, () => {
-      const wrong: string[] = []
-      const mended: string[] = []
-      for (const item of cases) {
-        const agrees = check(item)
-        if (!agrees) stillFailing.push(item.id)
-        if (!agrees && !failing.has(item.id)) wrong.push(item.id)
-        if (agrees && failing.has(item.id)) mended.push(item.id)
-      }
-      if (process.env["UPDATE_REST_LIST"]) return
-      expect({ wrong, mended }).toEqual({ wrong: [], mended: [] })
+      const listed = cases.map(({ id }) => id).filter((id) => failing.includes(id))
+      expectKnownFailures(
+        listed,
+        cases.filter((item) => !check(item)).map(({ id }) => id),
+      )
     })
   }
   const hasTables = [...tables.values()].every(Boolean)
   test.skipIf(!hasTables)("every id in rest-failing.txt names a case in the tables", () => {
     const ids = new Set([...tables.values()].flatMap((cases = []) => cases.map(({ id }) => id)))
-    expect([...failing].filter((id) => !ids.has(id))).toEqual([])
-  })
-  afterAll(() => {
-    if (hasTables && process.env["UPDATE_REST_LIST"])
-      writeFileSync(listFile, stillFailing.map((id) => `${id}\n`).join(""))
+    expect(failing.filter((id) => !ids.has(id))).toEqual([])
   })
 })
 

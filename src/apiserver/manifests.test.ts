@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs"
+import { readdirSync, readFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
 import type { Kind } from "../api/kind.ts"
 import { builtinRegistry } from "../api/kinds/index.ts"
@@ -7,6 +7,7 @@ import { collectionPath } from "../api/path.ts"
 import { readDocuments } from "../api/yaml.ts"
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import { ApiWorld } from "../testing/apiserver.ts"
+import { expectKnownFailures, readKnownFailures } from "../testing/known-failures.ts"
 import { sharedFolder } from "../testing/tables.ts"
 
 /** A manifest that a real 1.36 server rejected in a dry run in the namespace `default`, with its error. */
@@ -20,7 +21,7 @@ interface Refusal {
 
 const beside = (name: string): URL => new URL(name, import.meta.url)
 const refusals = JSON.parse(readFileSync(beside("./manifests-refused.json"), "utf8")) as readonly Refusal[]
-const failing = new Set(readFileSync(beside("./manifests-failing.txt"), "utf8").split("\n").filter(Boolean))
+const failing = readKnownFailures(beside("./manifests-failing.txt"))
 
 const textOf = (value: Json | undefined): string => (typeof value === "string" ? value : "")
 
@@ -74,19 +75,21 @@ describe("published manifests", () => {
     )
     const wrong: string[] = []
     const still = new Set<string>()
-    let count = 0
+    const seen = new Set<string>()
     for (const { file, document, kind, object } of objectsIn(folder)) {
-      count++
+      seen.add(`${file} ${document}`)
       const [want, got] = [expected.get(`${file} ${document}`) ?? "", refusalOf(world, kind, object)]
       if (want === got) continue
       still.add(`${file} ${document}`)
-      if (!failing.has(`${file} ${document}`) || want === "")
+      if (!failing.includes(`${file} ${document}`) || want === "")
         wrong.push(`${file} ${document}\n  want ${want || "accepted"}\n  got  ${got || "accepted"}`)
     }
-    if (process.env["UPDATE_MANIFESTS_LIST"])
-      writeFileSync(beside("./manifests-failing.txt"), [...still].map((id) => `${id}\n`).join(""))
     expect(wrong.join("\n")).toBe("")
-    expect([...failing].filter((id) => !still.has(id))).toEqual([])
-    expect(count).toBeGreaterThan(1_000)
+    expectKnownFailures(failing, [...still])
+    expect(
+      [...expected.keys()].filter((id) => !seen.has(id)),
+      "refusals of documents that were not tried",
+    ).toEqual([])
+    expect(seen.size).toBeGreaterThan(1_000)
   }, 120_000)
 })

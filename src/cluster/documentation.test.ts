@@ -10,7 +10,7 @@ import { Lab } from "../testing/lab.ts"
 import { sharedFolder } from "../testing/tables.ts"
 import { defaultTopology } from "./topology.ts"
 
-// Checks that the examples in the Kubernetes documentation behave as documented. Each runs in its own namespace, many
+// Checks that the examples in the Kubernetes documentation give the expected results. Each runs in its own namespace, many
 // in one cluster. `a.yaml + b.yaml` are applied together, as on their documentation page.
 
 /** Reads a file of "example: text" lines. */
@@ -22,7 +22,11 @@ const linesOf = (name: string): ReadonlyMap<string, string> =>
       .map((line) => [line.slice(0, line.indexOf(": ")), line.slice(line.indexOf(": ") + 2)]),
   )
 
-/** Each example's result after three minutes on a real cluster with three workers and a default StorageClass. */
+/**
+ * Each example's expected result after three minutes on three workers with a default StorageClass. These are not
+ * recordings of a real cluster: a model wrote them with this test, and some were later changed along with the
+ * simulation. The test catches regressions, but it is no evidence of agreement with Kubernetes.
+ */
 const expected = linesOf("./documentation-expected.txt")
 /** The examples whose simulated result differs, and why. */
 const failing = linesOf("./documentation-failing.txt")
@@ -122,6 +126,10 @@ describe("the examples of Kubernetes' documentation", () => {
           !named.has(file) && objectsIn(`${folder}/${file}`).some(({ kind }) => workloads.includes(kind as string)),
       ),
     ).toEqual([])
+  })
+
+  it("include every example that is listed as failing", () => {
+    expect([...failing.keys()].filter((example) => !expected.has(example))).toEqual([])
   })
 
   it.each([

@@ -7,6 +7,7 @@ import { controllers } from "../controllers/index.ts"
 import { notHereCommands } from "../kubectl/commands/not-here.ts"
 import { images } from "../containers/images/catalogue.ts"
 import { defaultProfile } from "../scheduler/profile.ts"
+import { readKnownFailures } from "../testing/known-failures.ts"
 
 const page = new URL("../../public/real.html", import.meta.url)
 const kubeletFailures = new URL("../kubelet/kubelet-failing.txt", import.meta.url)
@@ -31,7 +32,7 @@ const lists: Readonly<Record<string, string>> = {
   admission: codes(admissionPlugins.map(({ name }) => name).filter((name) => !name.startsWith("RBAC"))),
   controllers: codes(controllers.map(({ name }) => name)),
   scheduler: codes(defaultProfile.plugins.map(({ name }) => name)),
-  kubeletFailures: String(readFileSync(kubeletFailures, "utf8").trim().split("\n").length),
+  kubeletFailures: String(readKnownFailures(kubeletFailures).length),
   volumes: codes(volumeSources.filter((type) => type !== "nfs")),
   images: codes(images.map(({ repository }) => repository.replace(/^docker\.io\/(library\/)?/, "")).toSorted()),
   kinds: codes(

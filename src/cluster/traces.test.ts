@@ -1,16 +1,25 @@
 import { describe, expect, test } from "vitest"
 import { sharedText } from "../testing/tables.ts"
-import { compareWithRecording, nodeBack, nodeKilled, pods, workloads } from "../testing/traces.ts"
+import { compareWithRecording, nodeBack, nodeKilled, pods, workloads, type Report } from "../testing/traces.ts"
+
+const scenarios = [nodeKilled, nodeBack, ...workloads, ...pods]
+const reports = new Map<string, Report>()
+
+function reportOf(scenario: (typeof scenarios)[number]): Report {
+  const report = reports.get(scenario.name) ?? compareWithRecording(scenario)
+  reports.set(scenario.name, report)
+  return report
+}
 
 describe("agreement with a real control plane", () => {
-  for (const scenario of [nodeKilled, nodeBack, ...workloads, ...pods]) {
+  for (const scenario of scenarios) {
     const recording = `traces/${scenario.name}.jsonl`
     if (sharedText(recording) === undefined) {
       test.skip(`needs ${recording}: set ORRERY_SHARED to the folder that holds traces/`, () => {})
       continue
     }
     test(`in the recording ${scenario.name}`, () => {
-      const { rows, agreeing, excused, unexcused, uncounted, stale } = compareWithRecording(scenario)
+      const { rows, agreeing, excused, unexcused, uncounted, stale } = reportOf(scenario)
       const literally = (agreeing * rows) / (rows + uncounted.length)
       const said = `${scenario.name}: ${agreeing.toFixed(1)} % of ${rows} rows agree (${literally.toFixed(1)} % of ${rows + uncounted.length} with those that do not count)`
       console.log(
@@ -21,4 +30,12 @@ describe("agreement with a real control plane", () => {
       expect(agreeing).toBeGreaterThanOrEqual(95)
     })
   }
+
+  // Scenarios share these reasons, so one is stale only if no recording needs it.
+  const hasRecordings = scenarios.every(({ name }) => sharedText(`traces/${name}.jsonl`) !== undefined)
+  test.skipIf(!hasRecordings)("every reason for leaving rows or fields out is still needed", () => {
+    const reasons = new Set(scenarios.flatMap(({ absent }) => absent.map(({ why }) => why)))
+    const needed = new Set(scenarios.flatMap((scenario) => reportOf(scenario).neededReasons))
+    expect([...reasons].filter((why) => !needed.has(why))).toEqual([])
+  })
 })

@@ -1,12 +1,9 @@
-import { readFileSync, writeFileSync } from "node:fs"
-import { describe, expect, test } from "vitest"
+import { describe, test } from "vitest"
+import { expectKnownFailures } from "../testing/known-failures.ts"
 import { agrees, readTranscripts, Recorded, type Step } from "../testing/kubectl-transcripts.ts"
 import { commands } from "./commands/index.ts"
 
 const failingFile = new URL("transcripts-failing.txt", import.meta.url)
-const list = readFileSync(failingFile, "utf8").split("\n")
-const isReason = (line: string): boolean => line === "" || line.startsWith("#")
-const failing = new Set(list.filter((line) => !isReason(line)))
 
 /** Whether the step's command is implemented. Other steps are not compared yet. */
 const isKnown = ({ command }: Step): boolean => {
@@ -49,12 +46,7 @@ describe("the recorded commands of kubectl 1.36", () => {
   else
     test("produce identical output, except for those on the list of known failures, which gives reasons and only shrinks", () => {
       const { wrong, compared } = played()
-      const mended = [...failing].filter((id) => !wrong.includes(id))
       console.log(`${compared - wrong.length} of ${compared} recorded commands agree`)
-      if (process.env["ORRERY_FORGET"])
-        writeFileSync(failingFile, list.filter((line) => isReason(line) || wrong.includes(line)).join("\n"))
-      else if (mended.length > 0)
-        console.warn(`${mended.length} on the list of failing commands agree now: take them off with ORRERY_FORGET=1`)
-      expect(wrong.filter((id) => !failing.has(id))).toEqual([])
+      expectKnownFailures(failingFile, wrong)
     }, 60_000)
 })

@@ -1,9 +1,9 @@
-import { readFileSync, writeFileSync } from "node:fs"
 import { isDeepStrictEqual } from "node:util"
-import { describe, expect, test } from "vitest"
+import { describe, test } from "vitest"
 import type { Container, ContainerStatus, Pod, PodSpec, PodStatus } from "../api/kinds/core/pod/types.ts"
 import { formatDuration, parseDuration } from "../base/duration.ts"
 import { podOf, runtimeOf, bareStatus, type TablePodStatus } from "../testing/kubelet-fixtures.ts"
+import { expectKnownFailures } from "../testing/known-failures.ts"
 import { readTable, type Case } from "../testing/tables.ts"
 import { containerStatuses } from "./status/container-statuses.ts"
 import { killGraceSeconds, podGraceSeconds } from "./lifecycle/grace-period.ts"
@@ -565,10 +565,6 @@ describe("upstream's kubelet test tables", () => {
         )
       })
       .map(({ id }) => id)
-    const listed = readFileSync(listFile, "utf8")
-      .split("\n")
-      .filter((line) => line !== "")
-    if (process.env["ORRERY_RECORD"]) writeFileSync(listFile, failing.map((id) => `${id}\n`).join(""))
-    else expect(failing).toEqual(listed)
+    expectKnownFailures(listFile, failing)
   })
 })

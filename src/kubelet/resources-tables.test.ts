@@ -23,6 +23,8 @@ const rows = ["kubelet-eviction", "kubelet-node-status"].flatMap((name) => readT
 
 /** One test for each row of some of upstream's tests. The other rows are about settings that are not simulated. */
 function forEachRow<Row>(names: readonly string[], check: (row: Row) => void): void {
+  const unknown = names.filter((name) => !rows.some((row) => row.test === name))
+  if (rows.length > 0 && unknown.length > 0) throw new Error(`the tables have no test ${unknown.join(", ")}`)
   for (const { id, test: name = "", value } of rows) if (names.includes(name)) test(id, () => check(value as Row))
 }
 

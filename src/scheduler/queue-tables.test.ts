@@ -1,9 +1,9 @@
-import { isDeepStrictEqual } from "node:util"
-import { describe, expect, test } from "vitest"
+import { expect, test } from "vitest"
 import { parseInstant } from "../base/instant.ts"
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import type { DisruptionBudget } from "../api/rules/disruption-budgets.ts"
-import { describeTable, type Case } from "../testing/tables.ts"
+import { testCases } from "../testing/known-failures.ts"
+import { casesOf, describeTable, type Case } from "../testing/tables.ts"
 import { begin, whatIf } from "./attempt.ts"
 import { emptyCluster, setNode, setPod, snapshotOf } from "./cluster.ts"
 import { feasibleNodesToFind } from "./cycle.ts"
@@ -310,33 +310,34 @@ const aside: Readonly<Record<string, string>> = {
   Test_As_Pod: "a cast of Go's types",
 }
 
-// Skips rows about DRA claims that raise requests, which are feature-gated and not simulated, and the resizeStatus
-// table, whose rows are parts of other rows.
-const beside = (item: Case): boolean =>
-  item.table !== undefined ||
-  /"(enableDRANodeAllocatableResources|nodeAllocatableResourcesDRAEnabled)":true/.test(JSON.stringify(item.value))
+/** Rows about DRA claims that raise requests, which are feature-gated and not simulated. */
+const knownFailures: readonly string[] = [
+  "scheduler_framework/TestPodInfoCalculateResources/12",
+  "scheduler/TestAdmissionCheck/7",
+]
 
 describeTable("scheduler-queue-and-messages", (cases) => {
+  // The rows of the named table resizeStatus are parts of other rows.
+  const rows = cases.filter((item) => item.table === undefined)
+
   test("every upstream test is either run or skipped with a reason", () => {
     const asked = [...Object.keys(checks), ...Object.keys(aside)].toSorted()
-    expect([...new Set(cases.flatMap((item) => item.test ?? []))].toSorted()).toEqual(asked)
+    expect([...new Set(rows.flatMap((item) => item.test ?? []))].toSorted()).toEqual(asked)
   })
 
-  describe("rows of the tests that apply", () => {
-    for (const [name, check] of Object.entries(checks)) {
-      test(name, () => {
-        const rows = cases.filter((item) => item.test === name && !beside(item))
-        expect(rows.length).toBeGreaterThan(0)
-        for (const row of rows) {
-          const [got, want] = check(row.value as never, row)
-          expect
-            .soft(
-              isDeepStrictEqual(got, want),
-              `${row.id} ${row.case ?? ""}: want ${JSON.stringify(want)}, got ${JSON.stringify(got)}`,
-            )
-            .toBe(true)
-        }
-      })
-    }
-  })
+  testCases(
+    knownFailures,
+    Object.entries(checks).flatMap(([name, check]) =>
+      casesOf(rows, name).map(
+        (row) =>
+          [
+            row.id,
+            () => {
+              const [got, want] = check(row.value as never, row)
+              expect(got, row.case).toStrictEqual(want)
+            },
+          ] as const,
+      ),
+    ),
+  )
 })

@@ -1,4 +1,3 @@
-import { readFileSync, writeFileSync } from "node:fs"
 import { isDeepStrictEqual } from "node:util"
 import { expect, test } from "vitest"
 import { deepFreeze } from "../base/freeze.ts"
@@ -15,6 +14,7 @@ import {
   termsError,
 } from "../api/rules/node-affinity.ts"
 import { selectorText } from "../api/selectors.ts"
+import { expectKnownFailures } from "../testing/known-failures.ts"
 import { describeTable, type Case } from "../testing/tables.ts"
 import { begin, whatIf } from "./attempt.ts"
 import { emptyCluster, setNode, setPod, snapshotOf } from "./cluster.ts"
@@ -55,19 +55,7 @@ import { builtInDefaults, type Constraint } from "./spread-constraints.ts"
 const others = ["NodeVolumeLimits", "VolumeBinding", "VolumeRestrictions", "VolumeZone"]
 const beside = ["GetAvoidPodsFromNode", "MatchNodeSelectorTermsStateless"]
 const concerns = (item: Case): boolean =>
-  !others.includes(item["plugin"] as string) && !beside.includes(item["extensionPoint"] as string) && !isUnsayable(item)
-
-/**
- * Rows that cannot be expressed here: objects of the wrong type, invalid plugin arguments or selectors, and plugins
- * that return errors.
- */
-const isUnsayable = (item: Case): boolean =>
-  item["oldObj"] === "not-a-node" ||
-  item["newObj"] === "not-a-node" ||
-  item["oldObj"] === "not-a-pod" ||
-  item["newObj"] === "not-a-pod" ||
-  (item["expected"] as { preScore?: { code: string } }).preScore?.code === "Error" ||
-  /TestPlugin|label syntax/.test(item.case ?? "")
+  !others.includes(item["plugin"] as string) && !beside.includes(item["extensionPoint"] as string)
 
 type Loose = Record<string, never>
 interface Expected {
@@ -453,18 +441,13 @@ function resultOf(item: Case): unknown {
 }
 
 const listFile = new URL("./scheduler-failing.txt", import.meta.url)
-const failing = new Set(readFileSync(listFile, "utf8").split("\n").filter(Boolean))
 
 describeTable("scheduler-cases", (cases) => {
   test("every case matches upstream except the listed failures, and every listed case still fails", () => {
     const concerned = cases.filter(concerns)
     const wrong = concerned.filter((item) => !agrees(item)).map(({ id }) => id)
-    if (process.env["UPDATE_SCHEDULER_LIST"]) return writeFileSync(listFile, wrong.map((id) => `${id}\n`).join(""))
     expect(concerned.length).toBeGreaterThan(250)
-    expect({
-      wrong: wrong.filter((id) => !failing.has(id)),
-      fixed: [...failing].filter((id) => !wrong.includes(id)),
-    }).toEqual({ wrong: [], fixed: [] })
+    expectKnownFailures(listFile, wrong)
   })
 })
 

@@ -3,6 +3,7 @@ import type { Node } from "../api/kinds/core/node.ts"
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import type { ApiObject } from "../api/meta.ts"
 import type { Claim } from "../api/rules/volume-matching.ts"
+import { testCases } from "../testing/known-failures.ts"
 import { describeTable, type Case } from "../testing/tables.ts"
 import { emptyCluster, setNode, setPod, snapshotOf } from "./cluster.ts"
 import type { Plugin, Snapshot } from "./framework.ts"
@@ -13,8 +14,7 @@ import { volumeZone } from "./plugins/volume-zone.ts"
 
 const plugins: readonly Plugin[] = [nodeVolumeLimits, volumeBinding, volumeRestrictions, volumeZone]
 
-/** In-tree disks are not simulated, and only VolumeBinding reports a missing or unbound claim. */
-const leftOut = /DiskConflicts|migration is enabled|failed to get PVC|ephemeral volume missing|TestWithBinding unbound/
+const listFile = new URL("volume-failing.txt", import.meta.url)
 
 interface Verdict {
   readonly reasons?: readonly string[]
@@ -60,17 +60,20 @@ function rejections(item: Case, plugin: Plugin): readonly (readonly string[])[] 
 }
 
 describeTable("scheduler-cases", (cases) => {
-  test("the volume plugins reject the same nodes for the same reasons", () => {
-    const rows = cases.flatMap((item) => {
-      const plugin = plugins.find(({ name }) => name === item["plugin"])
-      const applies = plugin && item["extensionPoint"] === "Filter" && !leftOut.test(`${item.test} ${item.case}`)
-      return applies ? [{ item, plugin }] : []
-    })
-    expect(rows.length).toBeGreaterThan(40)
-    for (const { item, plugin } of rows) {
-      const { preFilter, filter } = item["expected"] as { preFilter: Verdict; filter?: readonly Verdict[] }
-      const wanted = (filter ?? [preFilter]).map(({ reasons = [] }) => reasons)
-      expect.soft(rejections(item, plugin).slice(0, wanted.length), `${item.id}: ${item.case}`).toEqual(wanted)
-    }
+  const rows = cases.flatMap((item) => {
+    const plugin = plugins.find(({ name }) => name === item["plugin"])
+    return plugin && item["extensionPoint"] === "Filter" ? [{ item, plugin }] : []
   })
+  test("has cases for the volume plugins", () => expect(rows.length).toBeGreaterThan(40))
+  testCases(
+    listFile,
+    rows.map(({ item, plugin }) => [
+      item.id,
+      () => {
+        const { preFilter, filter } = item["expected"] as { preFilter: Verdict; filter?: readonly Verdict[] }
+        const wanted = (filter ?? [preFilter]).map(({ reasons = [] }) => reasons)
+        expect(rejections(item, plugin).slice(0, wanted.length), item.case).toEqual(wanted)
+      },
+    ]),
+  )
 })

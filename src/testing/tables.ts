@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { describe, expect, test } from "vitest"
+import { testCases } from "./known-failures.ts"
 
 /**
  * One case in a table of expected Kubernetes behaviour: a row from upstream's tests, or a recorded exchange with a real
@@ -55,8 +56,16 @@ export const casesOf = (cases: readonly Case[], name: string, table?: string): r
 /** A row checker for each upstream test. It returns undefined for a row that has no equivalent here. */
 export type Judges = Readonly<Record<string, (value: Row) => boolean | undefined>>
 
-/** A suite that checks a table row by row, except for the upstream tests listed in `open`. */
-export function describeJudged(name: string, judges: Judges, open: readonly string[]): void {
+/**
+ * A suite that checks a table row by row, except for the upstream tests listed in `open`. The rows whose ids are in
+ * `failing` must disagree.
+ */
+export function describeJudged(
+  name: string,
+  judges: Judges,
+  open: readonly string[],
+  failing: readonly string[] = [],
+): void {
   describeTable(name, (cases) => {
     test("covers every upstream test that is not listed as open", () => {
       expect(new Set(cases.flatMap(({ test: of = "" }) => (judges[of] ? [] : [of])))).toEqual(new Set(open))
@@ -64,10 +73,8 @@ export function describeJudged(name: string, judges: Judges, open: readonly stri
 
     const judged = cases.flatMap((item) => {
       const verdict = item.value === undefined ? undefined : judges[item.test ?? ""]?.(item.value)
-      return verdict === undefined
-        ? []
-        : [[`${item.id}${item.case === undefined ? "" : `: ${item.case}`}`, verdict] as const]
+      return verdict === undefined ? [] : [[item.id, () => expect(verdict, item.case).toBe(true)] as const]
     })
-    test.each(judged)("%s", (_id, verdict) => expect(verdict).toBe(true))
+    testCases(failing, judged)
   })
 }

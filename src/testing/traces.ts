@@ -21,13 +21,20 @@ export interface Report {
   readonly uncounted: readonly string[]
   /** Known deviations that no longer match any disagreement. */
   readonly stale: readonly string[]
+  /** The reasons in `absent` without whose entries more rows would disagree. */
+  readonly neededReasons: readonly string[]
 }
 
 /** Runs a scenario and compares it with its recording, which must be on this machine. */
 export function compareWithRecording(scenario: Scenario): Report {
   const read = readRecording(scenario.name, scenario.stage?.standIns)
   const recorded = { ...read, marks: marksOf(scenario, read) }
-  const { rows, disagreements, uncounted } = compare(scenario, recorded, play(scenario, recorded.marks, read.deeds))
+  const simulated = play(scenario, recorded.marks, read.deeds)
+  const { rows, disagreements, uncounted } = compare(scenario, recorded, simulated)
+  const isNeeded = (why: string): boolean => {
+    const absent = scenario.absent.filter((other) => other.why !== why)
+    return compare({ ...scenario, absent }, recorded, simulated).disagreements.length > disagreements.length
+  }
   const excuses = disagreements.map(({ row }) => scenario.excuses.find((excuse) => excuse.rows(row)))
   return {
     rows,
@@ -38,6 +45,7 @@ export function compareWithRecording(scenario: Scenario): Report {
     unexcused: disagreements.flatMap(({ row, problem }, i) => (excuses[i] ? [] : [`${lineOf(row)} — ${problem}`])),
     uncounted: uncounted.map((row) => `${lineOf(row)} — ${absenceOf(row, scenario)?.why}`),
     stale: scenario.excuses.flatMap((excuse) => (excuses.includes(excuse) ? [] : [excuse.why])),
+    neededReasons: [...new Set(scenario.absent.map(({ why }) => why))].filter(isNeeded),
   }
 }
 

@@ -1,7 +1,7 @@
-import { readFileSync, writeFileSync } from "node:fs"
 import { isDeepStrictEqual } from "node:util"
-import { describe, expect, test } from "vitest"
+import { describe, test } from "vitest"
 import type { Json } from "../../base/json.ts"
+import { expectKnownFailures } from "../../testing/known-failures.ts"
 import { readTable } from "../../testing/tables.ts"
 import { fieldErrorText } from "../field-error.ts"
 import { schemaAt } from "../custom-resources/definition-schema.ts"
@@ -133,13 +133,7 @@ describe("upstream's CEL test tables", () => {
         )
         .map(({ id }) => id)
       console.log(`${cases.length - failing.length} of ${cases.length} rows hold`)
-      if (process.env["ORRERY_RECORD"]) writeFileSync(listFile, failing.map((id) => `${id}\n`).join(""))
-      else
-        expect(failing).toEqual(
-          readFileSync(listFile, "utf8")
-            .split("\n")
-            .filter((line) => line !== ""),
-        )
+      expectKnownFailures(listFile, failing)
     },
   )
 })

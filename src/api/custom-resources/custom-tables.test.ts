@@ -1,6 +1,5 @@
-import { readFileSync, writeFileSync } from "node:fs"
 import { isDeepStrictEqual } from "node:util"
-import { describe, expect, test } from "vitest"
+import { describe, test } from "vitest"
 import type { Json, JsonObject } from "../../base/json.ts"
 import { instant, parseInstant } from "../../base/instant.ts"
 import { draftOf } from "../draft.ts"
@@ -9,6 +8,7 @@ import { fieldValue } from "../field-selectors.ts"
 import type { Kind } from "../kind.ts"
 import type { ApiObject } from "../meta.ts"
 import { prepareForUpdate } from "../strategy.ts"
+import { expectKnownFailures } from "../../testing/known-failures.ts"
 import { readTable } from "../../testing/tables.ts"
 import { schemaAt } from "./definition-schema.ts"
 import { customResourceDefinition } from "../kinds/apiextensions/custom-resource-definition.ts"
@@ -340,13 +340,7 @@ describe("upstream's custom resource test tables", () => {
         .filter((item) => !runners[item.test ?? ""]?.(rounded(item.value) as never))
         .map(({ id }) => id)
       console.log(`${cases.length - failing.length} of ${cases.length} rows hold`)
-      if (process.env["ORRERY_RECORD"]) writeFileSync(listFile, failing.map((id) => `${id}\n`).join(""))
-      else
-        expect(failing).toEqual(
-          readFileSync(listFile, "utf8")
-            .split("\n")
-            .filter((line) => line !== ""),
-        )
+      expectKnownFailures(listFile, failing)
     },
   )
 })

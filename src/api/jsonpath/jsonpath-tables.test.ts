@@ -1,13 +1,12 @@
-import { readFileSync, writeFileSync } from "node:fs"
-import { expect, test } from "vitest"
+import { test } from "vitest"
 import type { Json } from "../../base/json.ts"
+import { expectKnownFailures } from "../../testing/known-failures.ts"
 import { describeTable, type Case } from "../../testing/tables.ts"
 import { JsonPath } from "./evaluate.ts"
 import { JsonPathError } from "./nodes.ts"
 import { parseTemplate } from "./parse.ts"
 
 const failingFile = new URL("jsonpath-failing.txt", import.meta.url)
-const failing = new Set(readFileSync(failingFile, "utf8").split("\n").filter(Boolean))
 
 /** These rows do not record whether missing keys are allowed, so that is derived from their titles. */
 const strict = /error on missing items|invalid filter|unterminated|redundant end/
@@ -43,10 +42,11 @@ function isRight(item: Case): boolean {
 describeTable("jsonpath", (cases) => {
   test("templates match upstream's output, except for a list of known failures that may only shrink", () => {
     const wrong = cases.filter((item) => !isRight(item))
-    if (process.env["ORRERY_FORGET"]) writeFileSync(failingFile, wrong.map(({ id }) => `${id}\n`).join(""))
     if (process.env["ORRERY_SHOW"])
       for (const item of wrong) console.log(item.id, madeOf(item), JSON.stringify(item.value))
-    expect(wrong.map(({ id }) => id).filter((id) => !failing.has(id))).toEqual([])
-    expect(wrong.length / cases.length).toBeLessThan(0.2)
+    expectKnownFailures(
+      failingFile,
+      wrong.map(({ id }) => id),
+    )
   })
 })

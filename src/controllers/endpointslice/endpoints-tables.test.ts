@@ -233,26 +233,24 @@ function staysWithinCapacity(value: Row): boolean {
   )
 }
 
-/**
- * Upstream tests that do not apply here. CPU-based hints and mirrored slices are not covered, and the rest count calls
- * or compare upstream's own fixtures.
- */
+/** Upstream tests that are not run here. */
 const unanswered = {
+  // In mirroring-tables.test.ts.
+  mirroring: ["TestEndpointSlicesMirroredForService", "TestReconcile", "TestShouldMirror", "TestSyncEndpoints"],
+  // A helper of upstream's mirroring controller, which has no counterpart here.
+  helpers: ["TestRecycleSlices"],
+  // Hints that are based on each zone's CPU.
   notSimulated: [
     "TestAddHints",
-    "TestEndpointSlicesMirroredForService",
-    "TestReconcile",
     "TestReconcileTopology",
-    "TestRecycleSlices",
     "TestSetNodes",
-    "TestShouldMirror",
-    "TestSyncEndpoints",
     "Test_getGivingAndReceivingZones",
     "Test_getHintsByZone",
     "Test_getTotalReadyEndpoints",
     "Test_hintsEnabled",
     "Test_redistributeHints",
   ],
+  // These count calls or compare upstream's own fixtures.
   ofFixtures: [
     "TestEndpointSubsetsEqualIgnoreResourceVersion",
     "TestReconcile1EndpointSlice",

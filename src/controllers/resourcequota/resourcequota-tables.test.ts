@@ -53,6 +53,7 @@ const judges: Judges = {
     )
   },
   TestPodEvaluatorUsage: (row) => (JSON.stringify(row).includes("deviceclass") ? undefined : usageOf(pods, "pod")(row)),
+  TestPodEvaluatorUsageResourceResize: usageOf(pods, "pod"),
   TestServiceEvaluatorUsage: usageOf(services, "service"),
   TestPersistentVolumeClaimEvaluatorUsage: usageOf(claims, "pvc"),
   TestPersistentVolumeClaimEvaluatorMatchingScopes: (row) => matching(claims, row["claim"], columnsOf(row)),
@@ -62,19 +63,25 @@ const judges: Judges = {
   TestPodConstraintsFunc: (row) => (pods.missing?.(objectOf(row["pod"]), columnsOf(row).required) ?? "") === row["err"],
 }
 
-describeJudged("resource-quota", judges, [
-  // Tests of upstream's queues and configuration, and of device claims, which are not simulated.
-  "TestAddQuota",
-  "TestAdmitLimitedScopeWithCoverQuota",
-  "TestResourceClaimEvaluatorUsage",
-  "TestResourceClaimEvaluatorMatchingResources",
-  "TestResourceClaimEvaluatorHandles",
-  // Tests of helper functions whose logic is inlined here.
-  "TestPodEvaluatorHandles",
-  "TestPodEvaluatorUsageStats",
-  "TestPersistentVolumeClaimEvaluatorHandles",
-  "TestServiceConstraintsFunc",
-  "TestServiceEvaluatorHandles",
-  // The resizing of running containers is not covered here.
-  "TestPodEvaluatorUsageResourceResize",
-])
+/** A quota counts a Pod's spec, where upstream counts the larger of spec and status during a resize. */
+const knownFailures = [2, 3].map((row) => `quota_v1_evaluator_core/TestPodEvaluatorUsageResourceResize/${row}`)
+
+describeJudged(
+  "resource-quota",
+  judges,
+  [
+    // Tests of upstream's queues and configuration, and of device claims, which are not simulated.
+    "TestAddQuota",
+    "TestAdmitLimitedScopeWithCoverQuota",
+    "TestResourceClaimEvaluatorUsage",
+    "TestResourceClaimEvaluatorMatchingResources",
+    "TestResourceClaimEvaluatorHandles",
+    // Tests of helper functions whose logic is inlined here.
+    "TestPodEvaluatorHandles",
+    "TestPodEvaluatorUsageStats",
+    "TestPersistentVolumeClaimEvaluatorHandles",
+    "TestServiceConstraintsFunc",
+    "TestServiceEvaluatorHandles",
+  ],
+  knownFailures,
+)

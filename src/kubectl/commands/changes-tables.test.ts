@@ -1,5 +1,4 @@
-import { readFileSync, writeFileSync } from "node:fs"
-import { describe, expect, test } from "vitest"
+import { expect, test } from "vitest"
 import { formatTime, instant } from "../../base/instant.ts"
 import { builtinRegistry } from "../../api/kinds/index.ts"
 import { applyStrategic } from "../../api/patch/strategic-apply.ts"
@@ -7,7 +6,8 @@ import { definitionOf, patchSchemaOf } from "../../api/schema/definition.ts"
 import type { SelectorObject } from "../../api/selectors.ts"
 import type { ApiObject } from "../../api/meta.ts"
 import { stillStore } from "../../testing/still-store.ts"
-import { describeTable } from "../../testing/tables.ts"
+import { testCases } from "../../testing/known-failures.ts"
+import { describeTable, type Case } from "../../testing/tables.ts"
 import { runAgainst, type Said } from "../drive.ts"
 import { isLongGone } from "../eviction.ts"
 import { canBeExposed, podLabelsOf, portsOf } from "../exposable.ts"
@@ -536,37 +536,34 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
 }
 
 /** Upstream tests of other programs, or of commands that are not implemented. */
-const elsewhere =
-  /AddOrUpdateTaint|TaintExists|TaintKeyExists|RemoveTaint|ValidateTaint$|TaintSetDiff|Whitelist|MergeTolerations|ActivePods|GetPodQOS/
+const elsewhere: readonly string[] = [
+  "TestActivePods",
+  "TestAddOrUpdateTaint",
+  "TestGetPodQOS",
+  "TestMergeTolerations",
+  "TestRemoveTaint",
+  "TestTaintExists",
+  "TestTaintKeyExists",
+  "TestTaintSetDiff",
+  "TestValidateTaint",
+  "TestVerifyAgainstWhitelist",
+]
 
 const failingFile = new URL("changes-failing.txt", import.meta.url)
-const failing = new Set(readFileSync(failingFile, "utf8").split("\n").filter(Boolean))
 
 describeTable("kubectl-rollout-and-edit", (cases) => {
-  const wrong: string[] = []
-  for (const { id, test: name = "", value } of cases) {
-    if (elsewhere.test(name)) continue
-    test(id, (context) => {
-      try {
-        const [check, other] = [checks[name], more[name]]
-        expect(check ?? other, `a check of ${name}`).toBeDefined()
-        check?.(value as unknown as Value)
-        other?.(value as never)
-      } catch (error) {
-        wrong.push(id)
-        if (failing.has(id) || process.env["ORRERY_FORGET"]) return context.skip()
-        throw error
-      }
-    })
-  }
-  describe("known failures", () => {
-    test("the list of failing cases only shrinks", () => {
-      if (process.env["ORRERY_FORGET"]) writeFileSync(failingFile, wrong.map((id) => `${id}\n`).join(""))
-      else
-        expect(
-          [...failing].filter((id) => !wrong.includes(id)),
-          "listed as failing but now passing: remove them with ORRERY_FORGET=1",
-        ).toEqual([])
-    })
+  const hasCheck = ({ test: name = "" }: Case): boolean => name in checks || name in more
+  test("every upstream test has a check or is listed as not applicable", () => {
+    expect(new Set(cases.filter((item) => !hasCheck(item)).map(({ test: name }) => name))).toEqual(new Set(elsewhere))
   })
+  testCases(
+    failingFile,
+    cases.filter(hasCheck).map(({ id, test: name = "", value }) => [
+      id,
+      () => {
+        checks[name]?.(value as unknown as Value)
+        more[name]?.(value as never)
+      },
+    ]),
+  )
 })

@@ -1,11 +1,11 @@
-import { readFileSync, writeFileSync } from "node:fs"
-import { describe, expect, test } from "vitest"
+import { expect, test } from "vitest"
 import { instant } from "../../base/instant.ts"
 import type { ApiObject } from "../../api/meta.ts"
 import type { Json, JsonObject } from "../../base/json.ts"
 import { isObject } from "../../base/json.ts"
 import { stillStore } from "../../testing/still-store.ts"
-import { describeTable } from "../../testing/tables.ts"
+import { testCases } from "../../testing/known-failures.ts"
+import { describeTable, type Case } from "../../testing/tables.ts"
 import { contentHash } from "../content-hash.ts"
 import { parseLiteral } from "../contents.ts"
 import { runAgainst, type Said } from "../drive.ts"
@@ -315,35 +315,29 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
 }
 
 /** Upstream tests of Go-specific types, or of commands that are not implemented. */
-const elsewhere = /AddSpecialVerb|TypeStability|TestEncode|LookupContainerPort/
+const elsewhere: readonly string[] = [
+  "TestAddSpecialVerb",
+  "TestEncodeConfigMap",
+  "TestEncodeSecret",
+  "TestLookupContainerPortNumberByName",
+  "TestLookupContainerPortNumberByServicePort",
+  "TestTypeStability",
+]
 
 const failingFile = new URL("generators-failing.txt", import.meta.url)
-const failing = new Set(readFileSync(failingFile, "utf8").split("\n").filter(Boolean))
 
 describeTable("kubectl-generators", (cases) => {
-  const wrong: string[] = []
-  for (const { id, test: name = "", value } of cases) {
-    if (elsewhere.test(name)) continue
-    const check = checks[name]
-    test(id, (context) => {
-      try {
-        expect(check, `a check of ${name}`).toBeDefined()
-        check?.(value as unknown as Value)
-      } catch (error) {
-        wrong.push(id)
-        if (failing.has(id) || process.env["ORRERY_FORGET"]) return context.skip()
-        throw error
-      }
-    })
-  }
-  describe("known failures", () => {
-    test("the list of failing cases only shrinks", () => {
-      if (process.env["ORRERY_FORGET"]) writeFileSync(failingFile, wrong.map((id) => `${id}\n`).join(""))
-      else
-        expect(
-          [...failing].filter((id) => !wrong.includes(id)),
-          "listed as failing but now passing: remove them with ORRERY_FORGET=1",
-        ).toEqual([])
-    })
+  const hasCheck = ({ test: name = "" }: Case): boolean => name in checks
+  test("every upstream test has a check or is listed as not applicable", () => {
+    expect(new Set(cases.filter((item) => !hasCheck(item)).map(({ test: name }) => name))).toEqual(new Set(elsewhere))
   })
+  testCases(
+    failingFile,
+    cases.filter(hasCheck).map(({ id, test: name = "", value }) => [
+      id,
+      () => {
+        checks[name]?.(value as unknown as Value)
+      },
+    ]),
+  )
 })

@@ -4,6 +4,7 @@ import type { Container, ContainerStatus, Pod } from "../../api/kinds/core/pod/t
 import type { ApiObject } from "../../api/meta.ts"
 import { compareQuantity } from "../../base/quantity.ts"
 import { stillStore } from "../../testing/still-store.ts"
+import { testCases } from "../../testing/known-failures.ts"
 import { describeTable } from "../../testing/tables.ts"
 import { runAgainst } from "../drive.ts"
 import { describeStyle, tabulate } from "../../command-kit/tabwriter.ts"
@@ -175,14 +176,17 @@ const checks: Readonly<Record<string, (value: Value, now: Instant) => void>> = {
 const momentOf = (recordedAt: unknown): Instant =>
   instant((parseInstant(typeof recordedAt === "string" ? recordedAt : "") ?? 0) + 500_000)
 
-/** Skipped: a row without a recording time, and a volume type that was removed from Kubernetes. */
+/** Known failures: a row without a recording time, and a volume type that was removed from Kubernetes. */
 const otherwise: readonly string[] = [16, 19].map((row) => `kubectl_pkg_describe/TestPersistentVolumeDescriber/${row}`)
 
 describeTable("describe", (cases) => {
-  for (const { id, test: name = "", value, recordedAt } of cases) {
-    const check = checks[name]
-    if (check && !otherwise.includes(id)) test(id, () => check(value as unknown as Value, momentOf(recordedAt)))
-  }
+  testCases(
+    otherwise,
+    cases.flatMap(({ id, test: name = "", value, recordedAt }) => {
+      const check = checks[name]
+      return check ? [[id, () => check(value as unknown as Value, momentOf(recordedAt))] as const] : []
+    }),
+  )
   test("most upstream cases cover kinds that have a describer", () => {
     expect(cases.filter(({ test: name = "" }) => checks[name]).length / cases.length).toBeGreaterThan(0.6)
   })

@@ -56,13 +56,13 @@ const tokens: Absent = {
 }
 const unknown: readonly Absent[] = [
   {
-    rows: ({ object }) => /[/](nopvc|unbound)\b/.test(object),
-    why: "claims of volumes have no plugin and no controller yet",
+    rows: ({ text }) => text.startsWith("Normal x2 [persistentvolume-controller]"),
+    why: "the recorded volume binder repeated its event for an unchanged claim, and the simulated one does not",
   },
   tokens,
   {
     rows: ({ text }) => text.includes("no relationship found between node"),
-    why: "there is no authorizer of nodes yet",
+    why: "the recorded Node authorizer refused a token for a Pod that it did not associate with the node yet",
   },
 ]
 
