@@ -1,4 +1,5 @@
-import { expect, test } from "vitest"
+import { expect } from "vitest"
+import { testCases } from "../../testing/known-failures.ts"
 import { describeTable } from "../../testing/tables.ts"
 import { draftOf } from "../draft.ts"
 import type { Kind } from "../kind.ts"
@@ -79,14 +80,17 @@ const checks: Readonly<Record<string, (row: Columns) => void>> = {
   },
 }
 
+/** The recorded input of this row lacks the limit that its result has. */
+const knownFailures = ["apis_core_v1/TestPodResourcesDefaults/19"]
+
 describeTable("defaults", (cases) => {
-  for (const { id, test: name = "", value } of cases) {
-    const row = value as unknown as Columns
-    const check = checks[name]
-    // Pod-level resources are enabled in 1.36, so rows that disable them do not apply.
-    if (!check || row.podLevelResourcesEnabled === false) continue
-    // The recorded input of this row lacks the limit that its result has.
-    if (id === "apis_core_v1/TestPodResourcesDefaults/19") continue
-    test(id, () => check(row))
-  }
+  testCases(
+    knownFailures,
+    cases.flatMap(({ id, test: name = "", value }) => {
+      const row = value as unknown as Columns
+      const check = checks[name]
+      // Pod-level resources are enabled in 1.36, so rows that disable them do not apply.
+      return check && row.podLevelResourcesEnabled !== false ? [[id, () => check(row)] as const] : []
+    }),
+  )
 })
