@@ -24,7 +24,8 @@ export function Menu() {
     const back = menu?.askedFrom ?? stopElement(focus.getState().stop)
     focus.setState({ menu: undefined })
     // Here and not once the menu is gone: the next key may come before that, and would go nowhere.
-    back?.focus({ preventScroll: true })
+    // If the chosen item has opened a dialog, the focus stays there.
+    if (!document.activeElement?.closest("[role=dialog]")) back?.focus({ preventScroll: true })
   }
   return (
     <Dropdown.Root open={menu !== undefined} onOpenChange={close} modal={false}>

@@ -174,7 +174,11 @@ function RowButtons({
           // oxlint-disable-next-line jsx-a11y/no-autofocus -- it replaces the button that had focus
           autoFocus
           className="rounded px-1.5 py-1 text-small font-medium text-failed hover:bg-hover"
-          onClick={() => deleteBranch(id)}
+          onClick={({ currentTarget }) => {
+            // This row is about to disappear, and the focus would be lost with it.
+            currentTarget.closest<HTMLElement>("[role=dialog]")?.focus()
+            deleteBranch(id)
+          }}
           onBlur={() => setAsked(false)}
           data-testid={`delete-branch-${id}-sure`}
         >
