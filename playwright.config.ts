@@ -1,39 +1,44 @@
 import { defineConfig } from "@playwright/test"
-import { beenHere } from "./e2e/browser.ts"
-import { freePort } from "./e2e/free-port.ts"
+import { returningVisitor } from "./e2e/support/chromium.ts"
+import { freePort } from "./e2e/support/free-port.ts"
+import { timeout } from "./e2e/support/timeout.ts"
 
-// Workers read this file too: they inherit what the first reading and the global setup found.
+// Workers also load this file. They inherit these variables from the main process and the global setup.
 const executablePath = process.env["CHROME_PATH"]
 const port = (process.env["ORRERY_TEST_PORT"] ??= String(await freePort()))
+// An npm script has no portable way to set a variable.
+if (process.env["npm_lifecycle_event"] === "test:long:browser") process.env["ORRERY_TEST_LONG"] = "1"
 
 export default defineConfig({
   testDir: "e2e",
   testMatch: "**/*.spec.ts",
-  globalSetup: "./e2e/browser.ts",
+  globalSetup: "./e2e/support/chromium.ts",
   // Node runs the sources as they are, which is much faster than transpiling the engine.
   build: { external: ["**/src/**/*.ts"] },
   outputDir: "e2e/output/browser",
   forbidOnly: Boolean(process.env["CI"]),
   workers: Number(process.env["ORRERY_TEST_WORKERS"] ?? 2),
   fullyParallel: true,
-  // For a machine that has much else to do: a test waits for what it wants to see, never for a duration.
-  timeout: 480_000,
-  expect: { timeout: 90_000 },
+  timeout: timeout(120),
+  expect: { timeout: timeout(30) },
   use: {
     baseURL: `http://localhost:${port}`,
-    storageState: beenHere(`http://localhost:${port}`),
+    storageState: returningVisitor(`http://localhost:${port}`),
     viewport: { width: 1440, height: 900 },
-    actionTimeout: 120_000,
+    // Drawing animations without a GPU takes much CPU time. Tests of motion override this.
+    reducedMotion: "reduce",
+    actionTimeout: timeout(30),
     // Without a GPU, software compositing costs less than emulating one.
     launchOptions: { args: ["--disable-gpu"], ...(executablePath && { executablePath }) },
-    // It would load the whole build beside every test; the one that is about it allows it.
+    // The service worker would download the whole build in every test. Only the offline test allows it.
     serviceWorkers: "block",
     screenshot: "only-on-failure",
-    // No trace: it copies the whole page before and after each key, and makes these tests ten times as long. `--trace on` for the one that fails.
+    // DOM snapshots make the tests ten times slower. To get them, rerun one test with `--trace on`.
+    trace: { mode: "retain-on-failure", snapshots: false, screenshots: false, sources: false },
   },
   webServer: {
-    command: "node e2e/web-server.ts",
+    command: "node e2e/support/web-server.ts",
     port: Number(port),
-    timeout: 300_000,
+    timeout: timeout(300),
   },
 })

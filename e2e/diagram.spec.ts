@@ -1,14 +1,15 @@
-import { expect, test, type Locator, type Page } from "@playwright/test"
 import { existsSync, globSync, readFileSync } from "node:fs"
-import { EngineDriver } from "./engine-driver.ts"
-import { elapsedSeconds, expectAccessible, stop } from "./reader.ts"
-import { deployment, situations } from "./situations.ts"
+import { expect, test, type Locator, type Page } from "@playwright/test"
+import { EngineDriver } from "./support/engine-driver.ts"
+import { focusAndPress, pressShortcut } from "./support/keyboard.ts"
+import { diagramItem, download, elapsedSeconds, expectAccessible, shareLink } from "./support/page.ts"
+import { deployment, situations } from "./support/situations.ts"
 
 const view = (page: Page): Locator => page.getByTestId("diagram-view")
 const box = (page: Page, prefix: string): Locator => page.locator(`[data-box^="${prefix}"]`)
 const show = (page: Page, id: string): Promise<void> => page.getByTestId(`view-${id}`).click()
 
-/** The facts are in the rendered text, with nothing hovered or selected, and no text is under 11 px. */
+/** Checks that the facts are in the rendered text, with nothing hovered or selected, and no text is under 11 px. */
 async function expectFacts(within: Locator, ...facts: readonly (string | RegExp)[]): Promise<void> {
   for (const fact of facts) await expect(within).toContainText(fact, { useInnerText: true })
   const smallest = await within.evaluate((root) =>
@@ -34,8 +35,9 @@ test("the Cluster view names each fault without scrolling on a small laptop", as
     lostQuorum: ["etcd has lost quorum: 1 of 3 members available, 2 needed", "100% success"],
     deadNode: [/node-2\s+(zone-b\s+)?Unknown/, "Node unreachable", "unreachable:NoExecute", "2/3 ready", "2 endpoints"],
   }
-  for (const name of Object.keys(facts) as (keyof typeof facts)[])
+  for (const [index, name] of (Object.keys(facts) as (keyof typeof facts)[]).entries())
     await test.step(name, async () => {
+      if (index > 0) await cluster.boot()
       await situations[name](cluster)
       await expectFacts(view(page), ...facts[name])
       await expectNoScrolling(page)
@@ -62,12 +64,12 @@ test("every view has a text equivalent, works by keyboard and passes axe", async
     await expectFacts(view(page))
     await expect(view(page).locator('[data-stop][tabindex="0"]')).toHaveCount(1)
     const first = view(page).locator("[data-stop]").first()
-    await first.press("ArrowRight")
+    await focusAndPress(first, "ArrowRight")
     await expect(first).not.toBeFocused()
     await expect(view(page).locator("[data-stop]:focus")).toHaveCount(1)
     await expectAccessible(page)
   }
-  await view(page).getByRole("button", { name: names.sequence }).press("Enter")
+  await focusAndPress(view(page).getByRole("button", { name: names.sequence }), "Enter")
   await expect.poll(() => elapsedSeconds(page)).toBeLessThan(61)
 })
 
@@ -76,11 +78,7 @@ test("a view can be exported, presented, compared with another branch and shared
   await situations.missingConfigMap(cluster)
   const exported = async (format: string): Promise<Buffer> => {
     await page.getByTestId("diagram-options").click()
-    const download = page.waitForEvent("download")
-    await page.getByTestId(`export-${format}`).click()
-    const path = `e2e/output/pictures/export.${format}`
-    await (await download).saveAs(path)
-    return readFileSync(path)
+    return readFileSync(await download(page.getByTestId(`export-${format}`)))
   }
   expect(String(await exported("svg"))).toMatch(/<text[^>]*>ConfigMap "settings" not found<\/text>/)
   expect((await exported("png")).toString("ascii", 1, 4)).toBe("PNG")
@@ -88,21 +86,20 @@ test("a view can be exported, presented, compared with another branch and shared
   await page.getByTestId("present").click()
   await expect(page.getByTestId("play")).toBeHidden()
   await expect.poll(async () => (await view(page).boundingBox())?.width).toBe(1440)
-  await page.keyboard.press("Escape")
+  await pressShortcut(page, "Escape")
   await expect(page.getByTestId("play")).toBeVisible()
 
   await show(page, "application")
   await expectFacts(box(page, "configmaps/default/settings"), "does not exist")
   await expect(page.locator('[data-to="configmaps/default/settings"]')).toHaveAttribute("data-state", "broken")
-  await cluster.order({ type: "fork" })
+  await cluster.send({ type: "fork" })
   await page.getByTestId("side-by-side").click()
   await cluster.run("kubectl create configmap settings")
   await expectFacts(page.getByTestId("branch-current"), "2/2 ready")
   await expectFacts(page.getByTestId("branch-other"), "0/2 ready")
   await expectAccessible(page)
 
-  await page.getByTestId("share-open").click()
-  const link = await page.getByTestId("share-link").inputValue()
+  const link = await shareLink(page)
   await page.goto("about:blank")
   await page.goto(link)
   await expect(view(page)).toHaveAttribute("data-view", "application")
@@ -110,12 +107,11 @@ test("a view can be exported, presented, compared with another branch and shared
 
 test("above 200 Pods the Cluster view becomes a zoomable overview", async ({ page }) => {
   const cluster = await EngineDriver.open(page)
-  await cluster.boot()
   await cluster.apply(deployment("web", 205, "", "schedulerName: none"), 20)
   await expect(page.getByTestId("fit")).toBeVisible()
   await expect(page.getByTestId("tray")).toHaveAccessibleName(/205/)
-  await stop(page, "node-1").press("ArrowRight")
-  await expect(stop(page, "node-2")).toBeFocused()
+  await focusAndPress(diagramItem(page, "node-1"), "ArrowRight")
+  await expect(diagramItem(page, "node-2")).toBeFocused()
 })
 
 test("the voting app and Online Boutique fit the pane, with named Pods wired to their Services", async ({ page }) => {

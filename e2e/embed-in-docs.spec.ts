@@ -1,11 +1,16 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "@playwright/test"
-import { frameOf, manifest, openDocumentation, podsIn } from "./host-page.ts"
+import { skipSlowMotion } from "./support/engine-driver.ts"
+import { frameOf, manifest, openDocumentation, podsIn } from "./support/host-page.ts"
+import { typeText } from "./support/keyboard.ts"
+import { timeout } from "./support/timeout.ts"
+
+test.beforeEach(({ page }) => skipSlowMotion(page))
 
 const countReady =
-  'for (const cluster of document.querySelectorAll("orrery-cluster")) cluster.addEventListener("ready", ({ detail }) => { cluster.dataset.heard = "seed " + detail.seed; cluster.dataset.count = Number(cluster.dataset.count ?? 0) + 1 })'
+  'for (const cluster of document.querySelectorAll("orrery-cluster")) cluster.addEventListener("ready", ({ detail }) => { cluster.dataset.ready = "seed " + detail.seed; cluster.dataset.count = Number(cluster.dataset.count ?? 0) + 1 })'
 
-test("an embed far out of sight is unloaded, and returns with its cluster, terminal and editor", async ({
+test("an embed far outside the viewport is unloaded, and returns with its cluster, terminal and editor", async ({
   page,
   baseURL,
 }) => {
@@ -18,7 +23,7 @@ test("an embed far out of sight is unloaded, and returns with its cluster, termi
   const before = await frameOf(page, "far")
   const pods = await podsIn(before)
   await before.locator(".xterm-screen").click()
-  await page.keyboard.type("name=note; kubectl create configmap $name\n")
+  await typeText(before.locator(".xterm"), "name=note; kubectl create configmap $name\n")
   await expect(before.locator(".xterm-screen")).toContainText("configmap/note created")
 
   await page.locator("#end").scrollIntoViewIfNeeded()
@@ -30,7 +35,7 @@ test("an embed far out of sight is unloaded, and returns with its cluster, termi
   expect(await podsIn(after)).toEqual(pods)
   await expect(after.locator(".xterm-screen")).toContainText("configmap/note created")
   await after.locator(".xterm-screen").click()
-  await page.keyboard.type("kubectl delete configmap $name\n")
+  await typeText(after.locator(".xterm"), "kubectl delete configmap $name\n")
   await expect(after.locator(".xterm-screen")).toContainText('configmap "note" deleted')
   await after.getByTestId("tab-editor").click()
   await expect(after.getByText("kind: Deployment").first()).toBeAttached()
@@ -39,6 +44,9 @@ test("an embed far out of sight is unloaded, and returns with its cluster, termi
 })
 
 test("a looping embed shows only the diagram, starts over at the end, and can be paused", async ({ page, baseURL }) => {
+  // One round takes 20 seconds on the wall clock.
+  test.slow()
+  await page.emulateMedia({ reducedMotion: "no-preference" })
   const link = readFileSync(new URL("compat/ab32519/link-delete-pod.txt", import.meta.url), "utf8").trim()
   const server = await openDocumentation(
     page,
@@ -49,7 +57,7 @@ test("a looping embed shows only the diagram, starts over at the end, and can be
   const position = async () => Number(await frame.getByRole("progressbar").getAttribute("value"))
   const pods = frame.locator('[data-stop^="pods/default/"]')
   await expect.poll(position).toBeLessThan(50)
-  await expect.poll(position, { intervals: [250] }).toBeGreaterThan(90)
+  await expect.poll(position, { intervals: [250], timeout: timeout(90) }).toBeGreaterThan(90)
   await expect(pods).toHaveCount(3)
   await expect.poll(position, { intervals: [250] }).toBeLessThan(50)
   await expect(frame.getByRole("tab")).toHaveCount(0)

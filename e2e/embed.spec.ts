@@ -1,19 +1,26 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "@playwright/test"
 import { examplesIn } from "../src/testing/guide.ts"
-import { frameOf, listen, openDocumentation, podsIn } from "./host-page.ts"
-import { openCluster, stop } from "./reader.ts"
+import { EngineDriver, skipSlowMotion } from "./support/engine-driver.ts"
+import { frameOf, defaultScript, openDocumentation, podsIn } from "./support/host-page.ts"
+import { diagramItem } from "./support/page.ts"
+import { timeout } from "./support/timeout.ts"
 
-test("a page on another origin shows two clusters under a strict policy, one of them in a sandbox, and talks with them", async ({
+test.beforeEach(({ page }) => skipSlowMotion(page))
+
+test("a page on another origin with a strict CSP embeds and controls two clusters, one of them sandboxed", async ({
   page,
   baseURL,
 }) => {
   const orrery = baseURL ?? ""
-  const complaints: string[] = []
-  const asked = new Set<string>()
-  page.on("console", (message) => message.type() === "error" && complaints.push(message.text()))
-  page.on("pageerror", ({ message }) => complaints.push(message))
-  page.on("request", (request) => request.url().startsWith("http") && asked.add(new URL(request.url()).origin))
+  const errors: string[] = []
+  const requestedOrigins = new Set<string>()
+  page.on("console", (message) => message.type() === "error" && errors.push(message.text()))
+  page.on("pageerror", ({ message }) => errors.push(message))
+  page.on(
+    "request",
+    (request) => request.url().startsWith("http") && requestedOrigins.add(new URL(request.url()).origin),
+  )
   const server = await openDocumentation(
     page,
     orrery,
@@ -21,7 +28,7 @@ test("a page on another origin shows two clusters under a strict policy, one of 
   )
   const [open, closed] = [await frameOf(page, "open"), await frameOf(page, "closed")]
   expect(await closed.evaluate(() => origin)).toBe("null")
-  // What the documentation says of them by name is true for every reader.
+  // Pod names are the same for every reader, so documentation can quote them.
   expect(await podsIn(open)).toHaveLength(3)
   expect(await podsIn(closed)).toEqual(await podsIn(open))
   await page.locator("#closed").evaluate((cluster: HTMLElementTagNameMap["orrery-cluster"]) => {
@@ -30,7 +37,7 @@ test("a page on another origin shows two clusters under a strict policy, one of 
   })
   await expect(closed.getByTestId("elapsed")).toHaveText("+00:42.000000")
   await expect(closed.locator("html")).toHaveAttribute("data-theme", "dark")
-  // Each of these waits for the one before, and a new cluster knows nothing of what was asked of the old one.
+  // Calls run in order, and reset() discards the effects of earlier ones.
   await page.locator("#closed").evaluate((cluster: HTMLElementTagNameMap["orrery-cluster"]) => {
     const pod = (name: string): string =>
       `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {containers: [{name: web, image: nginx}]}}`
@@ -39,12 +46,12 @@ test("a page on another origin shows two clusters under a strict policy, one of 
     cluster.apply(pod("web-more"))
     cluster.seek(200)
   })
-  await expect(closed.getByTestId("elapsed")).toHaveText("+03:20.000000", { timeout: 60_000 })
+  await expect(closed.getByTestId("elapsed")).toHaveText("+03:20.000000")
   await expect(closed.getByRole("button", { name: /web-more/ }).first()).toBeAttached()
   await expect(closed.getByRole("button", { name: /old-\d/ })).toHaveCount(0)
-  expect([...asked].toSorted()).toEqual([new URL(page.url()).origin, orrery].toSorted())
+  expect([...requestedOrigins].toSorted()).toEqual([new URL(page.url()).origin, orrery].toSorted())
   expect(await page.context().cookies()).toEqual([])
-  expect(complaints).toEqual([])
+  expect(errors).toEqual([])
   server.close()
 })
 
@@ -63,18 +70,18 @@ test("an embed whose engine fails to load says so, and restarts from its button 
   await page.unroute(/engine/)
   await page.locator("#open iframe").contentFrame().getByTestId("restart").click()
   await page.locator("#closed").evaluate((cluster: HTMLElementTagNameMap["orrery-cluster"]) => cluster.reset())
-  await expect(page.locator("#open")).toHaveAttribute("data-heard", "seed 7")
-  await expect(page.locator("#closed")).toHaveAttribute("data-heard", "seed 1")
+  await expect(page.locator("#open")).toHaveAttribute("data-ready", "seed 7")
+  await expect(page.locator("#closed")).toHaveAttribute("data-ready", "seed 1")
   server.close()
 })
 
-test("a page that keeps the cluster out says what its author must allow, and where else the cluster can be seen", async ({
+test("an embed blocked by the CSP names the directive to allow, and links to the cluster in a new tab", async ({
   page,
   context,
   baseURL,
 }) => {
   const body = `<script src="${baseURL}/embed.js"></script><orrery-cluster id="closed" load="eager"></orrery-cluster><script src="page.js"></script>`
-  const server = await openDocumentation(page, baseURL ?? "", body, listen, {}, "'none'")
+  const server = await openDocumentation(page, baseURL ?? "", body, defaultScript, {}, "'none'")
   await expect(page.locator("#closed")).toContainText(`Its author must allow: frame-src ${baseURL}`)
   const [tab] = await Promise.all([context.waitForEvent("page"), page.locator("#open a").click()])
   expect(await podsIn(tab.mainFrame())).toHaveLength(3)
@@ -82,7 +89,7 @@ test("a page that keeps the cluster out says what its author must allow, and whe
   server.close()
 })
 
-test("an embed that hears nothing of its frame does not wait for ever", async ({ page, baseURL }) => {
+test("an embed whose frame does not respond times out", async ({ page, baseURL }) => {
   await page.clock.install()
   await page.route(/frame\.html/, (route) => route.abort())
   const server = await openDocumentation(
@@ -96,7 +103,7 @@ test("an embed that hears nothing of its frame does not wait for ever", async ({
   server.close()
 })
 
-test("a link in a sandbox, where nothing opens, says its address", async ({ page, baseURL }) => {
+test("a sandboxed embed, which cannot open links, shows their URL", async ({ page, baseURL }) => {
   const server = await openDocumentation(
     page,
     baseURL ?? "",
@@ -109,23 +116,23 @@ test("a link in a sandbox, where nothing opens, says its address", async ({ page
   server.close()
 })
 
-test("the page of the guide for authors shows what comes next once its reader has passed", async ({
+test("the embedding guide's example page reveals its next section when the exercise is passed", async ({
   page,
   baseURL,
 }) => {
   const examples = ["embedding", "scenarios"].flatMap((name) =>
     examplesIn(readFileSync(new URL(`../docs/${name}.md`, import.meta.url), "utf8")),
   )
-  const textOf = (wanted: string): string =>
+  const exampleText = (wanted: string): string =>
     examples.find(({ language, name }) => wanted === (name === "" ? language : name))?.text ?? ""
-  // Three replicas from the beginning: who reads this has nothing to do.
-  const web = textOf("web.yaml").replace("replicas: 1", "replicas: 3")
+  // With three replicas from the start, the exercise passes without any action.
+  const web = exampleText("web.yaml").replace("replicas: 1", "replicas: 3")
   const server = await openDocumentation(
     page,
     baseURL ?? "",
-    textOf("html").replace("https://example.com/orrery", baseURL ?? ""),
-    textOf("page.js"),
-    { scenario: textOf("outage.yaml"), web },
+    exampleText("html").replace("https://example.com/orrery", baseURL ?? ""),
+    exampleText("page.js"),
+    { scenario: exampleText("outage.yaml"), web },
   )
   const exercise = page.locator("#exercise")
   await exercise.scrollIntoViewIfNeeded()
@@ -136,15 +143,14 @@ test("the page of the guide for authors shows what comes next once its reader ha
   server.close()
 })
 
-test.describe("without a network", () => {
+test.describe("offline", () => {
   test.use({ serviceWorkers: "allow" })
-  test("the page opens again, with all of its parts", async ({ page, context }) => {
-    await openCluster(page)
-    await page.getByTestId("play").click()
-    await page.waitForFunction(() => navigator.serviceWorker.controller !== null, null, { timeout: 120_000 })
+  test("the page reloads, and its lazily loaded panes work", async ({ page, context }) => {
+    await EngineDriver.open(page)
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null, null, { timeout: timeout(90) })
     await context.setOffline(true)
     await page.reload()
-    await expect(stop(page, "node-1")).toHaveAccessibleName(/Node status: Ready/)
+    await expect(diagramItem(page, "node-1")).toHaveAccessibleName(/Node status: Ready/)
     await page.getByTestId("tab-terminal").click()
     await expect(page.locator(".xterm-screen")).toBeVisible()
     await page.getByTestId("lessons").click()

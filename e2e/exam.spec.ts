@@ -1,7 +1,6 @@
-import { readFileSync } from "node:fs"
 import { expect, test, type Page } from "@playwright/test"
-import { expectAccessible } from "./reader.ts"
-import { line, said } from "./shell-user.ts"
+import { downloadText, expectAccessible } from "./support/page.ts"
+import { Terminal } from "./support/terminal.ts"
 
 const scenario = `apiVersion: orrery.dev/v1alpha1
 kind: Scenario
@@ -13,11 +12,6 @@ spec:
   goals: [{name: node-cordoned, within: 10m, points: 5, expect: "has(get('node', 'node-2').spec.unschedulable)"}]
   hints: [{cost: 1, text: Check each kubelet.}]
 `
-
-async function download(page: Page, name: string): Promise<string> {
-  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()])
-  return readFileSync(await file.path(), "utf8")
-}
 
 async function drop(page: Page, files: Readonly<Record<string, string>>): Promise<void> {
   const dataTransfer = await page.evaluateHandle((entries) => {
@@ -36,22 +30,25 @@ test("a student takes an exam from a link, and the instructor grades it and open
     ({ pathname }) => pathname === "/quiz.yaml",
     (route) => route.fulfill({ body: scenario }),
   )
+  // An exam cannot be advanced, so this test plays on the wall clock.
+  const terminal = new Terminal(page)
   await page.goto("/?scenario=/quiz.yaml&exam")
   await page.getByLabel("Your name or code").fill("Student A")
   await page.getByRole("button", { name: "Start exam" }).click()
   await page.getByTestId("hint-0").click()
   await page.getByRole("button", { name: "node-2" }).click()
-  await line(page, "systemctl is-active kubelet")
-  await said(page, "inactive")
+  await terminal.expectText("root@node-2")
+  await terminal.run("systemctl is-active kubelet")
+  await terminal.expectText("inactive")
   await expect(page.getByTestId("timeline")).toHaveCount(0)
   await expectAccessible(page)
 
   await page.reload()
   await expect(page.getByTestId("exam-layout")).toContainText("Check each kubelet.")
-  await page.getByTestId("terminal-screen").click()
-  await line(page, "kubectl cordon node-2")
+  await terminal.focus()
+  await terminal.run("kubectl cordon node-2")
   await expect(page.getByTestId("exam")).toContainText("The exam has ended")
-  const result = await download(page, "Download result")
+  const result = await downloadText(page.getByRole("button", { name: "Download result" }))
 
   await page.goto("/?grade")
   await expect(page.getByTestId("grading")).toBeVisible()
@@ -62,7 +59,7 @@ test("a student takes an exam from a link, and the instructor grades it and open
     /=1\+1.*Flagged.*seed does not belong/,
     /c\.json.*Not graded/,
   ])
-  expect(await download(page, "Download CSV")).toContain("\n'=1+1,b.json,flagged,")
+  expect(await downloadText(page.getByRole("button", { name: "Download CSV" }))).toContain("\n'=1+1,b.json,flagged,")
   await page.getByRole("button", { name: "Open run: Student A" }).click()
   await expect(page.getByTestId("verdict")).toHaveAttribute("data-verdict", "passed")
   await expect(page.getByTestId("causes")).toContainText("kubelet on node-2")

@@ -1,35 +1,38 @@
 import { readFileSync } from "node:fs"
-import { expect, test } from "@playwright/test"
-import { clickControl, expectAccessible, openCluster } from "./reader.ts"
-import { line, openTerminal, said } from "./shell-user.ts"
-import { openEditor, pasteText } from "./writer.ts"
+import { monaco, openEditor, pasteText } from "./support/editor.ts"
+import { expect, test } from "./support/fixtures.ts"
+import { expectFocusIn, press, typeText } from "./support/keyboard.ts"
+import { clickControl, expectAccessible } from "./support/page.ts"
+import { Terminal } from "./support/terminal.ts"
 
 const configMap = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`
 
-test("the editor and the terminal share files", async ({ page }) => {
-  const editor = page.getByTestId("monaco")
-  await openCluster(page)
+test("the editor and the terminal share files", async ({ page, cluster }) => {
+  const editor = monaco(page)
   await openEditor(page)
   const chooser = page.waitForEvent("filechooser")
   await clickControl(page, "file-open")
   const buffer = Buffer.from(`\ufeff${configMap("uploaded")}`, "utf16le")
   await (await chooser).setFiles({ name: "app.yaml", mimeType: "text/yaml", buffer })
-  await expect(editor).toContainText("uploaded")
+  await cluster.advanceUntil(editor.getByText("uploaded"))
 
   await pasteText(page, configMap("edited"))
-  await expect(page.getByLabel("Unsaved changes")).toBeVisible()
+  const unsaved = page.getByLabel("Unsaved changes")
+  await expect(unsaved).toBeVisible()
   await expectAccessible(page)
-  await page.keyboard.press("Control+s")
-  await expect(page.getByLabel("Unsaved changes")).toBeHidden()
-  await openTerminal(page)
-  await line(page, "kubectl apply -f app.yaml")
-  await said(page, "configmap/edited created")
+  await press(editor, "Control+s")
+  await cluster.advanceUntil(() => unsaved.isHidden())
+  const terminal = await new Terminal(page, cluster).open()
+  await terminal.run("kubectl apply -f app.yaml")
+  await terminal.expectText("configmap/edited created")
 
-  await page.keyboard.type("vi app.yaml\n")
-  await expect(editor.locator(":focus")).toHaveCount(1)
+  await terminal.submit("vi app.yaml")
+  await cluster.advanceUntil(page.getByTestId("task-save"))
+  await expectFocusIn(editor)
   await pasteText(page, configMap("from-vi"))
   await page.getByTestId("task-save").click()
-  await line(page, "sed -i s/from-vi/from-sed/ app.yaml")
+  await terminal.finish()
+  await terminal.run("sed -i s/from-vi/from-sed/ app.yaml")
   await expect(editor).toContainText("from-sed")
   const download = page.waitForEvent("download")
   await clickControl(page, "file-download")
@@ -37,7 +40,6 @@ test("the editor and the terminal share files", async ({ page }) => {
 
   await page.getByRole("button", { name: "Scratch" }).click()
   await clickControl(page, "file-save-as")
-  await expect(page.getByLabel("File name")).toBeFocused()
-  await page.keyboard.type("app.yaml\n")
+  await typeText(page.getByLabel("File name"), "app.yaml\n")
   await expect(page.getByTestId("file-errors")).toContainText("already exists")
 })

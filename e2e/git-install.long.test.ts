@@ -3,7 +3,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { expect, onTestFinished, test } from "vitest"
-import { copySources, install, orrery, shell, withServer } from "./installation.ts"
+import { copySources, install, orrery, shell, withServer } from "./support/installation.ts"
 
 // Needs the npm registry or a warm cache, because npm installs the build tools in a temporary clone.
 test("an install from a Git URL builds the site and the CLI from a fresh clone", async () => {

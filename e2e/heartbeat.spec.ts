@@ -1,30 +1,49 @@
-import { expect, test } from "@playwright/test"
-import { chooseAction, clickControl, elapsedSeconds, openCluster, ringOf, runAt, stop, toldAt } from "./reader.ts"
+import { EngineDriver } from "./support/engine-driver.ts"
+import { expect, test } from "./support/fixtures.ts"
+import { dismiss, expectFocusIn, flushFocusChanges, press, pressShortcut } from "./support/keyboard.ts"
+import {
+  chooseAction,
+  clickControl,
+  diagramItem,
+  elapsedSeconds,
+  eventSeconds,
+  heartbeatRing,
+  nodeWithStatus,
+  openMockEngine,
+  setSpeed,
+} from "./support/page.ts"
 
-test("a frozen machine's ring drains, the cluster calls it Unknown and taints it; resumed, it is Ready again", async ({
+const readyAndRunning = /Node status: Ready\. The machine is running\.$/
+
+test("a frozen machine's Node turns Unknown and is tainted, and is Ready again after it resumes", async ({
   page,
+  cluster,
 }) => {
-  await openCluster(page)
-  expect(await ringOf(page, "node-2")).toBeGreaterThan(0.7)
+  const node = diagramItem(page, "node-2")
+  await expect.poll(() => heartbeatRing(page, "node-2")).toBeGreaterThan(0.7)
 
   await chooseAction(page, "node-2", "host/hang")
   await expect(page.getByTestId("machine-node-2")).toContainText("machine frozen")
-  // Nobody has told the cluster: what it believes is another matter than what is.
-  await expect(stop(page, "node-2")).toHaveAccessibleName(/Node status: Ready\. The machine is frozen/)
+  // The control plane has not noticed yet.
+  await expect(node).toHaveAccessibleName(/Node status: Ready\. The machine is frozen/)
 
-  await runAt(page, "10×")
-  await expect.poll(() => ringOf(page, "node-2"), { timeout: 15_000 }).toBeLessThan(0.4)
-  await expect(stop(page, "node-2")).toHaveAccessibleName(/Node status: Unknown/, { timeout: 20_000 })
-  const frozen = await toldAt(page, "host/hang", "node-2")
-  const unknown = await toldAt(page, "node/unknown", "node-2")
-  // 50 s of grace since the last heartbeat, which was up to 10 s before; the controller looks every 5 s.
+  await cluster.advance(35)
+  await expect.poll(() => heartbeatRing(page, "node-2")).toBeLessThan(0.4)
+  // Captions appear only while the cluster plays.
+  await setSpeed(page, "10×")
+  await page.getByTestId("play").click()
+  await expect(nodeWithStatus(page, "node-2", "Unknown")).toBeVisible()
+  await expect(page.getByTestId("caption")).toContainText("Node lifecycle controller")
+  await cluster.advance(10)
+  const frozen = await eventSeconds(page, "host/hang", "node-2")
+  const unknown = await eventSeconds(page, "node/unknown", "node-2")
+  // The grace period is 50 s from the last heartbeat, which was up to 10 s earlier. The controller checks every 5 s.
   expect(unknown - frozen).toBeGreaterThanOrEqual(39)
   expect(unknown - frozen).toBeLessThanOrEqual(56)
-  expect(await ringOf(page, "node-2")).toBe(0)
-  expect(await ringOf(page, "node-1")).toBeGreaterThan(0.5)
-  await expect(page.getByTestId("caption")).toContainText("Node lifecycle controller")
+  expect(await heartbeatRing(page, "node-2")).toBe(0)
+  expect(await heartbeatRing(page, "node-1")).toBeGreaterThan(0.5)
 
-  await stop(page, "node-2").click()
+  await node.click()
   await expect(page.getByTestId("believed")).toContainText("Unknown")
   await expect(page.getByTestId("taints")).toContainText("node.kubernetes.io/unreachable:NoExecute")
   await expect(page.getByTestId("taints")).toContainText("node.kubernetes.io/unreachable:NoSchedule")
@@ -32,81 +51,83 @@ test("a frozen machine's ring drains, the cluster calls it Unknown and taints it
   await expect(page.getByTestId("yaml").first()).toContainText(/resourceVersion: "\d+"/)
 
   await chooseAction(page, "node-2", "host/resume")
-  await expect(stop(page, "node-2")).toHaveAccessibleName(/Node status: Ready\. The machine is running\.$/, {
-    timeout: 20_000,
-  })
+  await cluster.advance(30)
+  await expect(node).toHaveAccessibleName(readyAndRunning)
   await expect(page.getByTestId("taints")).toBeHidden()
-  expect(await ringOf(page, "node-2")).toBeGreaterThan(0.5)
+  expect(await heartbeatRing(page, "node-2")).toBeGreaterThan(0.5)
 })
 
-test("a machine that has crashed comes back when it is restarted", async ({ page }) => {
-  await openCluster(page)
+test("a Node recovers when its machine restarts after a crash, or its partition heals", async ({ page, cluster }) => {
   await chooseAction(page, "node-3", "host/crash")
   await expect(page.getByTestId("machine-node-3")).toContainText("machine off")
   await page.getByTestId("next-interesting").click()
-  await expect(stop(page, "node-3")).toHaveAccessibleName(/Node status: Unknown/)
-  const crashed = await toldAt(page, "host/crash", "node-3")
-  expect((await toldAt(page, "node/unknown", "node-3")) - crashed).toBeGreaterThanOrEqual(39)
-
+  await expect(nodeWithStatus(page, "node-3", "Unknown")).toBeVisible()
+  const crashed = await eventSeconds(page, "host/crash", "node-3")
+  expect((await eventSeconds(page, "node/unknown", "node-3")) - crashed).toBeGreaterThanOrEqual(39)
   await chooseAction(page, "node-3", "host/restart")
-  await page.getByTestId("play").click()
-  await runAt(page, "10×")
-  await expect(stop(page, "node-3")).toHaveAccessibleName(/Node status: Ready\. The machine is running\.$/, {
-    timeout: 20_000,
-  })
-})
+  await cluster.advanceUntil(nodeWithStatus(page, "node-3", "Ready"), 20)
+  await expect(diagramItem(page, "node-3")).toHaveAccessibleName(readyAndRunning)
 
-test("a machine that is cut off is lost to the cluster, and found when the link heals", async ({ page }) => {
-  await openCluster(page)
   await chooseAction(page, "node-1", "link/partition")
   await expect(page.getByTestId("machine-node-1")).toContainText("partitioned")
-  await runAt(page, "20×")
-  await expect(stop(page, "node-1")).toHaveAccessibleName(/Node status: Unknown/, { timeout: 20_000 })
+  await cluster.advanceUntil(nodeWithStatus(page, "node-1", "Unknown"), 20)
   await chooseAction(page, "node-1", "link/heal")
-  await expect(stop(page, "node-1")).toHaveAccessibleName(/Node status: Ready/, { timeout: 30_000 })
+  await cluster.advanceUntil(nodeWithStatus(page, "node-1", "Ready"), 20)
 })
 
-test("a part of the control plane that is stopped stays away until it is started, and a copy shows what would stop with another one", async ({
+test("a control plane component can be stopped and started, and its failure impact tested", async ({
   page,
+  cluster,
 }) => {
-  await openCluster(page)
-  const manager = "control-plane/kube-controller-manager"
-  await chooseAction(page, manager, "process/stop")
-  await expect(stop(page, manager)).toHaveAccessibleName(/stopped/)
-  await stop(page, manager).click({ button: "right" })
+  const id = "control-plane/kube-controller-manager"
+  const manager = diagramItem(page, id)
+  await chooseAction(page, id, "process/stop")
+  await cluster.advance(30)
+  await expect(manager).toHaveAccessibleName(/stopped/)
+  await manager.click({ button: "right" })
   await expect(page.getByRole("menuitem")).toHaveText([/Start kube-controller-manager/, /Test failure impact/])
-  await page.keyboard.press("ArrowDown")
-  await page.keyboard.press("Enter")
-  await expect(stop(page, manager)).toHaveAccessibleName(/running/)
-  await stop(page, "control-plane/kube-scheduler").click({ button: "right" })
+  await press(page.getByRole("menu"), "ArrowDown")
+  await press(page.getByRole("menuitem", { name: /Start kube-controller-manager/ }), "Enter")
+  await cluster.advance(60)
+  await expect(manager).toHaveAccessibleName(/running/)
+  await diagramItem(page, "control-plane/kube-scheduler").click({ button: "right" })
   await page.getByTestId("survey-open").click()
-  await expect(page.getByTestId("survey-part").getByRole("cell")).toHaveText(
-    [/^works/, /^works/, /^fails/, /./, /./, /./, /A new Pod was still unscheduled/],
-    { timeout: 90_000 },
-  )
+  await expect(page.getByTestId("survey-part").getByRole("cell")).toHaveText([
+    /^works/,
+    /^works/,
+    /^fails/,
+    /./,
+    /./,
+    /./,
+    /A new Pod was still unscheduled/,
+  ])
 })
 
-test("a right click elsewhere while a menu is open opens the menu of what it hits", async ({ page }) => {
-  await openCluster(page)
-  await stop(page, "node-1").click({ button: "right" })
-  await expect(page.getByRole("menu", { name: "Actions for node-1" })).toBeVisible()
-  await stop(page, "node-2").click({ button: "right" })
-  const menu = page.getByRole("menu", { name: "Actions for node-2" })
+test("a right click on another item replaces the open menu", async ({ page }) => {
+  await openMockEngine(page)
+  await diagramItem(page, "node-1").click({ button: "right" })
+  await expectFocusIn(page.getByRole("menu", { name: "Actions for node-1" }))
+  await diagramItem(page, "node-3").click({ button: "right" })
+  const menu = page.getByRole("menu", { name: "Actions for node-3" })
   await expect(menu).toBeVisible()
-  await page.waitForTimeout(300)
+  // Closing the first menu must not take the focus from the second, which would close it too.
+  await flushFocusChanges(page)
   await expect(menu).toBeVisible()
-  await page.keyboard.press("Escape")
-  await expect(stop(page, "node-2")).toBeFocused()
+  await dismiss(page)
+  await expect(diagramItem(page, "node-3")).toBeFocused()
 })
 
-test("time stops, goes by single events, slows down and speeds up", async ({ page }) => {
-  await openCluster(page)
+// The next two tests play on the wall clock.
+
+test("the timeline pauses, steps by single events, speeds up and slows down", async ({ page, cluster }) => {
   const play = page.getByTestId("play")
   await play.click()
+  await expect.poll(() => elapsedSeconds(page)).toBeGreaterThan(60)
+  await play.click()
   await expect(play).toHaveAccessibleName("Play")
-  const stopped = await elapsedSeconds(page)
-  await page.waitForTimeout(400)
-  expect(await elapsedSeconds(page)).toBe(stopped)
+  const pausedAt = await elapsedSeconds(page)
+  await cluster.waitForFrames(4)
+  expect(await elapsedSeconds(page)).toBe(pausedAt)
 
   const eventNumber = async (): Promise<number> =>
     Number((await page.getByTestId("event-number").textContent())?.replace(/\D/g, ""))
@@ -115,44 +136,39 @@ test("time stops, goes by single events, slows down and speeds up", async ({ pag
     await clickControl(page, "step")
     await expect.poll(eventNumber).toBe(first + i)
   }
-  const before = await elapsedSeconds(page)
-  expect(before - stopped).toBeLessThan(10)
+  const steppedTo = await elapsedSeconds(page)
+  expect(steppedTo - pausedAt).toBeLessThan(10)
 
   await play.click()
-  await runAt(page, "100×")
-  await expect.poll(() => elapsedSeconds(page)).toBeGreaterThan(before + 60)
+  await expect(play).toHaveAccessibleName("Pause")
+  await setSpeed(page, "100×")
+  await expect.poll(() => elapsedSeconds(page)).toBeGreaterThan(steppedTo + 60)
 
-  await runAt(page, "1/1,000×")
-  const slow = await elapsedSeconds(page)
-  await expect.poll(() => elapsedSeconds(page)).toBeGreaterThan(slow)
+  await setSpeed(page, "1/1,000×")
+  const slowedAt = await elapsedSeconds(page)
+  await expect.poll(() => elapsedSeconds(page)).toBeGreaterThan(slowedAt)
 })
 
-test("the same by keys alone", async ({ page }) => {
-  await openCluster(page)
-  await page.keyboard.press("d")
-  await expect(stop(page, "control-plane")).toBeFocused()
-  await page.keyboard.press("ArrowRight")
-  await expect(stop(page, "control-plane/etcd")).toBeFocused()
-  await page.keyboard.press("ArrowDown")
-  await expect(stop(page, "node-1")).toBeFocused()
-  await page.keyboard.press("ArrowRight")
-  await expect(stop(page, "node-2")).toBeFocused()
-  await page.keyboard.press("m")
-  await expect(page.getByRole("menu")).toBeVisible()
-  await expect(page.getByRole("menuitem", { name: /^Crash the machine/ })).toBeFocused()
-  await page.keyboard.press("Enter")
+test("a machine can be crashed, inspected and restarted by keyboard", async ({ page }) => {
+  await EngineDriver.open(page)
+  const node = diagramItem(page, "node-2")
+  await pressShortcut(page, "d")
+  await expect(diagramItem(page, "control-plane")).toBeFocused()
+  await press(diagramItem(page, "control-plane"), "ArrowRight")
+  await press(diagramItem(page, "control-plane/etcd"), "ArrowDown")
+  await press(diagramItem(page, "node-1"), "ArrowRight")
+  await press(node, "m")
+  await press(page.getByRole("menuitem", { name: /^Crash the machine/ }), "Enter")
   await expect(page.getByTestId("machine-node-2")).toContainText("machine off")
-  await expect(stop(page, "node-2")).toBeFocused()
-  await page.keyboard.press("n")
-  await expect(stop(page, "node-2")).toHaveAccessibleName(/Node status: Unknown/)
-  await page.keyboard.press("Enter")
+  await press(node, "n")
+  await expect(node).toHaveAccessibleName(/Node status: Unknown/)
+  await press(node, "Enter")
   await expect(page.getByTestId("believed")).toContainText("Unknown")
-  await page.keyboard.press("Shift+F10")
-  await expect(page.getByRole("menuitem", { name: /^Restart the machine/ })).toBeFocused()
-  await page.keyboard.press("Enter")
-  await page.keyboard.press("Space")
+  await press(node, "Shift+F10")
+  await press(page.getByRole("menuitem", { name: /^Restart the machine/ }), "Enter")
+  await press(node, "Space")
   await expect(page.getByTestId("play")).toHaveAccessibleName("Pause")
-  for (let i = 0; i < 4; i++) await page.keyboard.press("]")
+  await press(node, "]", "]", "]", "]")
   await expect(page.getByTestId("speed")).toHaveText("20×")
-  await expect(stop(page, "node-2")).toHaveAccessibleName(/Node status: Ready/, { timeout: 20_000 })
+  await expect(node).toHaveAccessibleName(/Node status: Ready/)
 })

@@ -1,85 +1,95 @@
+import { readdirSync } from "node:fs"
 import { expect, test, type Page } from "@playwright/test"
-import type { Micros } from "../src/base/time.ts"
+import { seconds, type Micros } from "../src/base/time.ts"
 import type { Action, Recorded } from "../src/protocol/protocol.ts"
 import { replay } from "../src/cluster/cluster.ts"
 import type { Recording } from "../src/sim/recording.ts"
+import { openMockEngine } from "./support/page.ts"
+import { isLongRun, sample } from "./support/sample.ts"
 
-interface Play {
-  readonly engine: string
+interface Run {
+  readonly workerUrl: string
   readonly seed: number
   readonly actions: readonly Action[]
-  /** The model time, in microseconds, that it passes at least. */
-  readonly enough: number
+  /** The least simulated time before each action, and after the last. */
+  readonly gap: Micros
 }
 
-/** Runs a world of five workers in two workers of the page's own, does what `actions` say while it runs fast, and asks for the recording. */
-function record(page: Page, play: Play): Promise<Recorded> {
-  return page.evaluate(async ({ engine, seed, actions, enough }: Play) => {
-    const control = new Worker(engine, { type: "module" })
+/**
+ * Runs five nodes in two web workers at 300× and returns the recording. The actions arrive while the cluster plays on
+ * the wall clock, so their exact times differ between runs.
+ */
+function record(page: Page, run: Run): Promise<Recorded> {
+  return page.evaluate(async ({ workerUrl, seed, actions, gap }: Run) => {
+    const worker = new Worker(workerUrl, { type: "module" })
     const answer = (type: string): Promise<Recorded> =>
       new Promise((resolve, reject) => {
-        control.addEventListener(
-          "message",
-          ({ data }: MessageEvent<Recorded | { readonly type: "failed"; readonly message: string }>) => {
-            if (data.type === "failed") reject(new Error(data.message))
-            else if (data.type === type) resolve(data)
-          },
-        )
+        worker.onmessage = ({
+          data,
+        }: MessageEvent<Recorded | { readonly type: "failed"; readonly message: string }>) => {
+          if (data.type === "failed") reject(new Error(data.message))
+          else if (data.type === type) resolve(data)
+        }
       })
-    control.postMessage({ type: "boot", seed, topology: { nodes: 5 }, workers: 2 })
+    let now = 0
+    const waitForGap = async (): Promise<void> => {
+      for (const goal = now + gap; now <= goal; await new Promise(requestAnimationFrame)) {
+        worker.postMessage({ type: "frame", watch: [] })
+        now = (await answer("frame")).now
+      }
+    }
+    worker.postMessage({ type: "boot", seed, topology: { nodes: 5 }, workers: 2 })
     await answer("booted")
-    control.postMessage({ type: "pace", playing: true, speed: 300 })
+    worker.postMessage({ type: "pace", playing: true, speed: 300 })
     for (const action of actions) {
-      await new Promise((resolve) => setTimeout(resolve, 150))
-      control.postMessage({ type: "act", action })
+      await waitForGap()
+      worker.postMessage({ type: "act", action })
     }
-    await new Promise((resolve) => setTimeout(resolve, 300))
-    // However slow the machine is, there is a history to compare.
-    for (let now = 0; now <= enough;) {
-      control.postMessage({ type: "frame", watch: [] })
-      now = (await answer("frame")).now
-    }
-    control.postMessage({ type: "pace", playing: false, speed: 1 })
-    for (let i = 0; i < 5; i++) control.postMessage({ type: "step" })
-    control.postMessage({ type: "record" })
+    await waitForGap()
+    await waitForGap()
+    worker.postMessage({ type: "pace", playing: false, speed: 1 })
+    for (let i = 0; i < 5; i++) worker.postMessage({ type: "step" })
+    worker.postMessage({ type: "record" })
     const recorded = await answer("recorded")
-    control.terminate()
+    worker.terminate()
     return recorded
-  }, play)
+  }, run)
 }
 
-const enough = 20_000_000
+const gap = seconds(isLongRun ? 45 : 15)
 
-const plays: readonly (readonly Action[])[] = [
-  [],
-  [
-    { type: "host/crash", host: "node-2" },
-    { type: "process/hang", host: "node-4", process: "kubelet" },
-    { type: "host/restart", host: "node-2" },
-    { type: "process/resume", host: "node-4", process: "kubelet" },
-  ],
-  [
-    { type: "link/partition", host: "node-1" },
-    { type: "process/kill", host: "control-plane", process: "kube-apiserver" },
-    { type: "link/heal", host: "node-1" },
-    { type: "host/hang", host: "node-5" },
-    { type: "process/kill", host: "control-plane", process: "etcd" },
-  ],
+const cases: readonly { readonly name: string; readonly seed: number; readonly actions: readonly Action[] }[] = [
+  { name: "no faults", seed: 7, actions: [] },
+  {
+    name: "node faults",
+    seed: 8,
+    actions: [
+      { type: "host/crash", host: "node-2" },
+      { type: "process/hang", host: "node-4", process: "kubelet" },
+      { type: "host/restart", host: "node-2" },
+      { type: "process/resume", host: "node-4", process: "kubelet" },
+    ],
+  },
+  {
+    name: "network and control plane faults",
+    seed: 9,
+    actions: [
+      { type: "link/partition", host: "node-1" },
+      { type: "process/kill", host: "control-plane", process: "kube-apiserver" },
+      { type: "link/heal", host: "node-1" },
+      { type: "host/hang", host: "node-5" },
+      { type: "process/kill", host: "control-plane", process: "etcd" },
+    ],
+  },
 ]
 
-for (const [i, actions] of plays.entries())
-  test(`two workers of a browser and one thread of Node tell the same history (${i + 1})`, async ({ page }) => {
-    await page.goto("/")
-    const script = await page.waitForFunction(
-      () => performance.getEntriesByType("resource").find(({ name }) => name.includes("engine.worker"))?.name,
-    )
-    const { recording, now, hash } = await record(page, {
-      engine: (await script.jsonValue()) ?? "",
-      seed: 7 + i,
-      actions,
-      enough,
-    })
-    expect(now).toBeGreaterThan(enough)
+for (const { name, seed, actions } of sample(cases))
+  test(`two web workers and one Node thread compute the same history: ${name}`, async ({ page }) => {
+    // This page has the site's origin, and starts no cluster of its own.
+    await openMockEngine(page)
+    const script = readdirSync("e2e/output/site/assets").find((file) => file.startsWith("engine.worker"))
+    const { recording, now, hash } = await record(page, { workerUrl: `/assets/${script}`, seed, actions, gap })
+    expect(now).toBeGreaterThan(gap)
     expect((recording as unknown as Recording).inputs).toHaveLength(actions.length)
     const world = replay(recording as unknown as Recording, now as Micros)
     expect("error" in world ? world.error : world.hash()).toBe(hash)

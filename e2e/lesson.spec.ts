@@ -1,51 +1,50 @@
 import { expect, test } from "@playwright/test"
-import { clickControl, expectAccessibleInContrast, openCluster } from "./reader.ts"
-import { keys, openTerminal, ready, said } from "./shell-user.ts"
+import { EngineDriver } from "./support/engine-driver.ts"
+import { focusAndPress, press, pressShortcut } from "./support/keyboard.ts"
+import {
+  clickControl,
+  expectAccessibleWithForcedColors,
+  expectNoHorizontalOverflow,
+  savePicture,
+} from "./support/page.ts"
+import { viewports } from "./support/sample.ts"
+import { Terminal } from "./support/terminal.ts"
 
-test("a lesson by keyboard alone: found, guessed, watched, explained from this very run, and found again by its address", async ({
+test("a lesson by keyboard: open it, predict, run, read the measured explanation, and resume it by URL", async ({
   page,
 }) => {
-  await openCluster(page)
-  await page.keyboard.press("o")
-  const lesson = page.getByTestId("lesson-silent-node")
-  await lesson.focus()
-  await page.keyboard.press("Enter")
+  await EngineDriver.open(page)
+  await pressShortcut(page, "o")
+  await focusAndPress(page.getByTestId("lesson-silent-node"), "Enter")
   await expect(page.getByRole("radiogroup", { name: /What happens first\?$/ })).toBeVisible()
-  await page.getByTestId("choice-a").focus()
-  await page.keyboard.press("Space")
-  await page.keyboard.press("ArrowDown")
+  await focusAndPress(page.getByTestId("choice-a"), "Space", "ArrowDown")
   await expect(page.getByTestId("choice-b")).toBeChecked()
-  await expectAccessibleInContrast(page)
-  await page.keyboard.press("Enter")
-  // Who goes on by keys goes on where the lesson does.
+  await expectAccessibleWithForcedColors(page)
+  await press(page.getByTestId("choice-b"), "Enter")
+  // The focus moves to the next step.
   await expect(page.locator("[data-step=mark]").first()).toBeFocused()
-  await page.getByTestId("watch").focus()
-  await page.keyboard.press("Enter")
-  // Its button is gone, and the focus is where the next one is.
+  await focusAndPress(page.getByTestId("watch"), "Enter")
+  // The pressed button is gone, and the focus moves to the next step again.
   await expect(page.locator("[data-step=run]").first()).toBeFocused()
-  await page.getByTestId("ahead").focus()
-  await page.keyboard.press("Enter")
+  await focusAndPress(page.getByTestId("ahead"), "Enter")
   await expect(page.getByTestId("verdict-first")).toHaveAttribute("data-verdict", "right")
   await expect(page.getByTestId("lesson-text")).toContainText(
     /The Node's status became Unknown \d+s after the freeze\./,
   )
-  await page.setViewportSize({ width: 390, height: 844 })
+  await page.setViewportSize(viewports.phone)
   await page.getByTestId("tab-lesson").click()
   await expect(page.getByTestId("verdict-first")).toBeVisible()
-  await expectAccessibleInContrast(page)
-  expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
-  await page.screenshot({ path: "e2e/output/pictures/lesson-phone.png" })
-  // Beside the text the picture can still be read: on a phone, and where both would be low.
-  for (const size of [
-    { width: 390, height: 844 },
-    { width: 700, height: 480 },
-  ]) {
+  await expectAccessibleWithForcedColors(page)
+  await expectNoHorizontalOverflow(page)
+  await savePicture(page, "lesson-phone")
+  // The diagram stays legible beside the lesson, on a phone and in a short window.
+  for (const size of [viewports.phone, viewports.embed]) {
     await page.setViewportSize(size)
     await expect.poll(async () => (await page.getByTestId("stop-node-1").boundingBox())?.width).toBeGreaterThan(88)
   }
   await page.goto("/?lesson=silent-node")
   await expect(page.getByTestId("verdict-first")).toHaveAttribute("data-verdict", "right")
-  // In another cluster the lesson does nothing, and leads back to its own.
+  // In another cluster, the lesson is disabled and links back to its own.
   await expect(page.getByTestId("leave-out")).toBeEnabled()
   await clickControl(page, "fresh-cluster")
   await page.getByTestId("fresh-cluster-yes").click()
@@ -54,12 +53,12 @@ test("a lesson by keyboard alone: found, guessed, watched, explained from this v
   await expect(page.getByTestId("leave-out")).toBeEnabled()
 })
 
-test("a long value from the run leaves a lesson as wide as its pane", async ({ page }) => {
+test("a long measured value does not make a lesson wider than its pane", async ({ page }) => {
   await page.goto("/?lesson=who-lands-where")
   await page.getByTestId("leave-out").click()
   await page.getByTestId("ahead").click()
   const text = page.getByTestId("lesson-text")
-  // It is not begun again by a reload, nor for who is sent a link.
+  // The parameter is removed, so neither a reload nor a share link restarts the lesson.
   await expect(page).not.toHaveURL(/lesson=/)
   await expect(text).toContainText("Insufficient cpu")
   expect(await text.evaluate(({ scrollWidth }) => scrollWidth)).toBeLessThanOrEqual(
@@ -67,25 +66,24 @@ test("a long value from the run leaves a lesson as wide as its pane", async ({ p
   )
 })
 
-test("a missed goal says why, and the clock stands still while its reader edits", async ({ page }) => {
+test("a missed goal is explained, and a timed goal pauses while the learner edits", async ({ page }) => {
   await page.goto("/?lesson=silent-node")
   for (const id of ["leave-out", "ahead", "leave-out", "ahead"]) await page.getByTestId(id).click()
   await expect(page.getByTestId("why-not")).toContainText("A Pod is still bound")
   await page.getByTestId("rewind-before").click()
   await expect(page.getByTestId("history")).toBeVisible()
-  await openTerminal(page)
-  await ready(page)
-  await keys(page, "kubectl edit deployment shop")
-  await page.keyboard.press("Enter")
+  const terminal = await new Terminal(page).open()
+  await terminal.expectPrompt()
+  await terminal.submit("kubectl edit deployment shop")
   const save = page.getByRole("button", { name: /^Save/ })
   await expect(save).toBeVisible()
   await expect(page.getByTestId("go-on")).toBeVisible()
   await save.click()
   await expect(page.getByTestId("play")).toHaveAccessibleName("Pause")
-  await openTerminal(page)
-  await ready(page)
-  // Pressed twice, it is typed once.
+  await terminal.open()
+  await terminal.expectPrompt()
+  // Two clicks insert the command only once.
   for (let i = 0; i < 2; i++) await page.getByRole("button", { name: "Insert in terminal" }).click()
-  await page.getByRole("textbox", { name: "Shell on laptop" }).press("Enter")
-  await said(page, "op=Exists")
+  await terminal.press("Enter")
+  await terminal.expectText("op=Exists")
 })

@@ -1,22 +1,23 @@
-import { expect, test, type Page } from "@playwright/test"
 import { globSync, readFileSync } from "node:fs"
-import { clickControl, stop } from "./reader.ts"
+import { expect, test, type Page } from "@playwright/test"
+import { dismiss } from "./support/keyboard.ts"
+import { clickControl, diagramItem } from "./support/page.ts"
 
-/** Texts of their own: lessons, scenarios, examples and exam curricula are files. React Flow wants to be named. */
-const files = [
+/** Text that is not in the catalogue by design: lessons, scenarios, examples, exam curricula and React Flow's credit. */
+const contentText = [
   "React Flow attribution",
   ...globSync(["lessons/**/*.{md,yaml}", "src/messages/exams.ts"]).map((file) => readFileSync(file, "utf8")),
 ].join("\n")
 
-/** Signs, and what one writes to machines, in any language. */
-const codes = "code, pre, kbd, .font-mono, .monaco-editor, .xterm, canvas, script, style"
+/** Elements that hold code or key names, which are the same in every language. */
+const codeSelector = "code, pre, kbd, .font-mono, .monaco-editor, .xterm, canvas, script, style"
 
-/** All that is to be read or heard on the page as it is, but for what the catalogue said, what the cluster told, what files say, and code. */
-async function strays(page: Page): Promise<readonly string[]> {
+/** The page's visible and accessible text, except for catalogue messages, cluster data, content files and code. */
+async function untranslatedText(page: Page): Promise<readonly string[]> {
   return page.evaluate(
-    ([code, written]) => {
+    ([code, content]) => {
       const data =
-        `${(window as unknown as { readonly told: () => string }).told()} ${written.replaceAll(/[*`]/g, "")}`.replaceAll(
+        `${(window as unknown as { readonly engineData: () => string }).engineData()} ${content.replaceAll(/[*`]/g, "")}`.replaceAll(
           /\s+/g,
           " ",
         )
@@ -35,14 +36,14 @@ async function strays(page: Page): Promise<readonly string[]> {
         else if (node.previousSibling?.nodeName === "WBR") texts.push(`${texts.pop()}${node.textContent}`)
         else texts.push(node.textContent ?? "")
       }
-      // A message may have others in it.
-      const unsaid = (text: string): string => {
+      // Messages can be nested.
+      const stripMessages = (text: string): string => {
         const rest = text.replaceAll(/⟦[^⟦⟧]*⟧/g, ",")
-        return rest === text ? text : unsaid(rest)
+        return rest === text ? text : stripMessages(rest)
       }
       const parts = texts
         .flatMap((text) =>
-          unsaid(text)
+          stripMessages(text)
             .replaceAll(/\s+/g, " ")
             .split(/[:,·] ?/),
         )
@@ -51,45 +52,45 @@ async function strays(page: Page): Promise<readonly string[]> {
         (text) => /\p{L}{2}/u.test(text) && !text.startsWith("kubectl ") && !data.includes(text),
       )
     },
-    [codes, files] as const,
+    [codeSelector, contentText] as const,
   )
 }
 
 test("no text on any screen lies outside the message catalogue", async ({ page }) => {
-  await page.goto("/e2e/stage/pseudo.html")
-  await stop(page, "node-3").waitFor()
+  await page.goto("/e2e/pages/pseudo-locale.html")
+  await diagramItem(page, "node-3").waitFor()
   const found = new Map<string, string>()
-  const look = async (where: string): Promise<void> => {
-    for (const text of await strays(page)) if (!found.has(text)) found.set(text, where)
+  const scan = async (where: string): Promise<void> => {
+    for (const text of await untranslatedText(page)) if (!found.has(text)) found.set(text, where)
   }
-  const within = async (dialogue: string, ...openers: readonly string[]): Promise<void> => {
+  const scanPopup = async (testId: string, ...openers: readonly string[]): Promise<void> => {
     for (const opener of openers) await clickControl(page, opener)
-    await page.getByTestId(dialogue).first().waitFor()
-    await look(dialogue)
-    await page.keyboard.press("Escape")
-    await expect(page.getByTestId(dialogue).first()).toBeHidden()
+    await page.getByTestId(testId).first().waitFor()
+    await scan(testId)
+    await dismiss(page)
   }
   await page.getByTestId("hint-apply").click()
-  await look("following")
+  await page.getByTestId("following").waitFor()
+  await scan("following")
   await page.getByTestId("run-on").click()
-  await within("help-dialog", "help")
-  await within("palette", "palette-open")
-  await within("fresh-nodes", "fresh-cluster")
-  await within("share-link", "share-open")
-  for (const part of ["node-2", "control-plane/etcd", "services/default/kubernetes"]) {
-    await stop(page, part).click()
-    await look(part)
-    await within("menu", `menu-${part}`)
+  await scanPopup("help-dialog", "help")
+  await scanPopup("palette", "palette-open")
+  await scanPopup("fresh-nodes", "fresh-cluster")
+  await scanPopup("share-link", "share-open")
+  for (const id of ["node-2", "control-plane/etcd", "services/default/kubernetes"]) {
+    await diagramItem(page, id).click()
+    await scan(id)
+    await scanPopup("menu", `menu-${id}`)
   }
   for (const tab of ["editor", "objects", "terminal", "traffic", "compare", "outline", "events"]) {
     await page.getByTestId(`tab-${tab}`).click()
-    await look(tab)
+    await scan(tab)
   }
   await page.getByTestId("lessons").click()
   await page.getByTestId("lesson-first-minutes").waitFor()
-  await look("lessons")
+  await scan("lessons")
   await page.getByTestId("lesson-first-minutes").click()
   await page.getByTestId("check").waitFor()
-  await look("lesson")
+  await scan("lesson")
   expect(Object.fromEntries(found)).toEqual({})
 })

@@ -1,23 +1,20 @@
-import { expect, test } from "@playwright/test"
-import { openCluster, runAt, stop } from "./reader.ts"
-import { keys, line, ready, said } from "./shell-user.ts"
+import { test } from "./support/fixtures.ts"
+import { focusAndPress } from "./support/keyboard.ts"
+import { nodeWithStatus, openMenuByKeyboard } from "./support/page.ts"
+import { Terminal } from "./support/terminal.ts"
 
-test("from a node's menu its shell is opened, which stops the kubelet, shows the rules of Services, and starts it again, by keys alone", async ({
+test("a node shell opens by keyboard, stops and starts the kubelet, and lists the Service rules", async ({
   page,
+  cluster,
 }) => {
-  await openCluster(page)
-  await runAt(page, "10×")
-  await stop(page, "node-2").focus()
-  await page.keyboard.press("m")
-  await page.getByTestId("open-shell").focus()
-  await page.keyboard.press("Enter")
-  await said(page, "root@node-2:~#")
-  await line(page, "systemctl stop kubelet")
-  await expect(stop(page, "node-2")).toHaveAccessibleName(/Node status: Unknown/, { timeout: 40_000 })
-  await line(page, "iptables-save | grep 'default/kubernetes:https cluster IP'")
-  await said(page, /-j KUBE-SVC-NPX46M4PTM/)
-  await keys(page, "systemctl start kubelet")
-  await page.keyboard.press("Enter")
-  await ready(page)
-  await expect(stop(page, "node-2")).toHaveAccessibleName(/Node status: Ready/, { timeout: 40_000 })
+  const terminal = new Terminal(page, cluster)
+  await openMenuByKeyboard(page, "node-2")
+  await focusAndPress(page.getByTestId("open-shell"), "Enter")
+  await terminal.waitForOutput(/root@node-2:~#/)
+  await terminal.run("systemctl stop kubelet")
+  await cluster.advanceUntil(nodeWithStatus(page, "node-2", "Unknown"), 30)
+  await terminal.run("iptables-save | grep 'default/kubernetes:https cluster IP'")
+  await terminal.expectText(/-j KUBE-SVC-NPX46M4PTM/)
+  await terminal.run("systemctl start kubelet")
+  await cluster.advanceUntil(nodeWithStatus(page, "node-2", "Ready"), 10)
 })

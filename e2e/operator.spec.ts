@@ -1,35 +1,35 @@
 import { expect, test } from "@playwright/test"
-import { openCluster } from "./reader.ts"
-import { line, openTerminal, said } from "./shell-user.ts"
+import { EngineDriver } from "./support/engine-driver.ts"
+import { Terminal } from "./support/terminal.ts"
 
 test("an operator survives a failed download, reconciles, and crashes only its Pod in an endless loop", async ({
   page,
   context,
 }) => {
   await context.route("**/*.wasm", (route) => route.fulfill({ body: "<p>Sign in to the network" }), { times: 1 })
-  await openCluster(page)
-  await openTerminal(page)
-  await line(
-    page,
+  const cluster = await EngineDriver.open(page)
+  const terminal = await new Terminal(page, cluster).open()
+  await terminal.run(
     "kubectl create rolebinding mirror --clusterrole=edit --serviceaccount=default:config-mirror; " +
       "kubectl create configmap sky --from-literal=color=blue; kubectl label configmap sky mirror=true",
   )
   await page.getByRole("button", { name: "Examples" }).click()
   await page.getByTestId("operator-example").click()
   await page.getByRole("button", { name: /^Deploy/ }).click()
+  // The engine stops when the download fails, and would not answer the driver.
+  await page.getByTestId("play").click()
   await expect(page.getByTestId("failure")).toContainText("Check your connection")
   await page.getByRole("button", { name: "Try again" }).click()
   await page.getByRole("tab", { name: "Objects" }).click()
   await expect(page.getByRole("button", { name: /^sky-copy/ })).toBeVisible()
 
-  await page.getByTestId("terminal-screen").click()
-  await line(
-    page,
+  await terminal.focus()
+  await terminal.run(
     "sed -i 's/await client.apply/for (;;); &/' config-mirror.js; " +
       "operator manifests config-mirror.js | kubectl apply -f -; " +
       "until kubectl logs deployment/config-mirror --previous 2>&1 | grep steps; do sleep 1; done; " +
       "kubectl get --raw /readyz && echo ' from the API server'",
   )
-  await said(page, /20 million steps[^]*ok from the API server/)
+  await terminal.expectText(/20 million steps[^]*ok from the API server/)
   expect(await page.pageErrors()).toEqual([])
 })

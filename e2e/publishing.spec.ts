@@ -9,7 +9,11 @@ import { previewSite } from "../src/cli/site/preview.ts"
 import { scormPackage } from "../src/cli/site/scorm.ts"
 import { createSiteServer } from "../src/cli/site/server.ts"
 import { readSite, type SiteFiles } from "../src/tools/site-files.ts"
-import { expectAccessible } from "./reader.ts"
+import { skipSlowMotion } from "./support/engine-driver.ts"
+import { expectAccessible } from "./support/page.ts"
+import { Terminal } from "./support/terminal.ts"
+
+test.beforeEach(({ page }) => skipSlowMotion(page))
 
 const course = {
   "notes/lesson.md": `---
@@ -93,11 +97,7 @@ async function serve(files: () => SiteFiles, { cors = false } = {}): Promise<str
 }
 
 async function run(page: Page, line: string): Promise<void> {
-  const shell = page.getByRole("textbox", { name: "Shell on laptop" })
-  if (!(await page.locator(".xterm-screen").isVisible())) await page.getByTestId("tab-terminal").click()
-  await shell.focus()
-  await page.keyboard.insertText(line)
-  await shell.press("Enter")
+  await (await new Terminal(page).open()).submit(line)
 }
 
 const expectSecondTask = (page: Page | FrameLocator): Promise<void> =>
@@ -114,6 +114,7 @@ test("a lesson from a folder survives a reload, and restarting a step resets tex
   await page.getByTestId("lesson-notes").click()
   await expectSecondTask(page)
   await run(page, "kubectl delete configmap note")
+  await new Terminal(page).expectText('configmap "note" deleted')
   await page.getByRole("button", { name: "Show hint" }).click()
   await page.getByTestId("check").click()
   await expect(page.getByTestId("why-not")).toContainText("The note is gone.")

@@ -5,7 +5,10 @@ import type { AddressInfo } from "node:net"
 import { dirname, join } from "node:path"
 import { expect, test } from "@playwright/test"
 import { examplesIn } from "../src/testing/guide.ts"
-import { manifest } from "./host-page.ts"
+import { skipSlowMotion } from "./support/engine-driver.ts"
+import { manifest } from "./support/host-page.ts"
+
+test.beforeEach(({ page }) => skipSlowMotion(page))
 
 test("the Hugo recipe gives a generated page a Run button and a cluster that follows its dark mode", async ({
   page,

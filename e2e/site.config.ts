@@ -1,11 +1,11 @@
 import { mergeConfig } from "vite"
 import product from "../vite.config.ts"
 
-/** What the browser tests open: the product as it is built, and beside it the still scene. One build for all of them, apart from `dist`. */
+/** The production build plus the test pages. All browser tests share it, and it leaves `dist` alone. */
 export default mergeConfig(product, {
   build: {
     outDir: "e2e/output/site",
     emptyOutDir: true,
-    rolldownOptions: { input: ["e2e/stage/index.html", "e2e/stage/pseudo.html"] },
+    rolldownOptions: { input: ["e2e/pages/mock-engine.html", "e2e/pages/pseudo-locale.html"] },
   },
 })

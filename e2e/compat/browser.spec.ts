@@ -1,9 +1,10 @@
-import { readFileSync } from "node:fs"
 import { expect, test, type Page } from "@playwright/test"
-import { openCluster } from "../reader.ts"
-import { openTerminal, said } from "../shell-user.ts"
-import { openEditor } from "../writer.ts"
+import { openEditor } from "../support/editor.ts"
+import { EngineDriver, skipSlowMotion } from "../support/engine-driver.ts"
+import { download, downloadText, savePicture } from "../support/page.ts"
+import { Terminal } from "../support/terminal.ts"
 import { browserStorage, fixture, fixturePath } from "./fixtures.ts"
+import { isSampled } from "../support/sample.ts"
 
 /** Writes what the first release stored, and any further database entries, then opens the page. */
 async function openWithStorage(page: Page, more: Record<string, unknown> = {}): Promise<void> {
@@ -22,11 +23,6 @@ async function openWithStorage(page: Page, more: Record<string, unknown> = {}): 
     [browserStorage, more] as const,
   )
   await page.goto("/")
-}
-
-async function downloaded(page: Page, testId: string): Promise<string> {
-  const [file] = await Promise.all([page.waitForEvent("download"), page.getByTestId(testId).click()])
-  return file.path()
 }
 
 async function expectHalfDone(page: Page): Promise<void> {
@@ -53,18 +49,18 @@ test("released browser storage resumes, keeps its originals, and moves to anothe
   await expectHalfDone(page)
   await openEditor(page)
   await expect(page.getByTestId("monaco")).toContainText("größer")
-  await openTerminal(page)
-  await page.keyboard.press("ArrowUp")
-  await said(page, "kubectl delete pod web-plbpddsb8m-cj6zc")
+  const terminal = await new Terminal(page).open()
+  await terminal.press("ArrowUp")
+  await terminal.expectText("kubectl delete pod web-plbpddsb8m-cj6zc")
 
   await page.getByTestId("clusters").click()
   await expect(page.getByTestId("kept")).toHaveCount(3)
-  await page.screenshot({ path: "e2e/output/pictures/backups.png" })
+  await savePicture(page, "backups")
   const original = browserStorage.indexedDB.entries[browserStorage.sessionStorage["orrery.cluster"] ?? ""]
-  expect(JSON.parse(readFileSync(await downloaded(page, "backup-original"), "utf8"))).toEqual(original?.saved)
+  expect(JSON.parse(await downloadText(page.getByTestId("backup-original")))).toEqual(original?.saved)
 
   await page.getByTestId("all-lessons").click()
-  const exported = await downloaded(page, "progress-save")
+  const exported = await download(page.getByTestId("progress-save"))
   const other = await browser.newPage()
   await importAndResume(other, exported)
   await expect(other.getByTestId("elapsed")).toContainText("+01:28")
@@ -85,7 +81,7 @@ test("opening a link evicts nothing, and an unreadable cluster can be downloaded
   await expect(page.getByTestId("elapsed")).toContainText("+01:21")
   await page.getByTestId("clusters").click()
   await expect(page.getByTestId("kept")).toHaveCount(14)
-  expect(JSON.parse(readFileSync(await downloaded(page, "backup-unreadable"), "utf8"))).toEqual({ version: 9 })
+  expect(JSON.parse(await downloadText(page.getByTestId("backup-unreadable")))).toEqual({ version: 9 })
 })
 
 test("the page requests persistent storage and reports a full quota", async ({ page }) => {
@@ -95,51 +91,53 @@ test("the page requests persistent storage and reports a full quota", async ({ p
       throw new DOMException("full", "QuotaExceededError")
     }
   })
-  await openCluster(page)
+  await EngineDriver.open(page)
   await page.getByTestId("hint-apply").click()
   await expect(page.getByTestId("keep-notice")).toContainText("storage is full")
   await expect(page.locator("body")).toHaveAttribute("data-persisted")
 })
 
-test("a page written for the released embed API gets all its events", async ({ page }) => {
-  await page.context().route("**/released/**", (route) =>
-    route.fulfill({
-      path: fixturePath(
-        route
-          .request()
-          .url()
-          .replace(/^.*\/released\//, ""),
-      ),
-    }),
-  )
-  await page
-    .context()
-    .route("**/orrery/**", (route) => route.continue({ url: route.request().url().replace("/orrery/", "/") }))
-  await page.goto("/released/embed/index.html")
-  const log = page.locator("#log")
-  const press = (id: string): Promise<void> => page.locator(`button#${id}`).dispatchEvent("click")
-  async function expectReady(id: string): Promise<void> {
-    await page.locator(`#${id}`).scrollIntoViewIfNeeded()
-    for (const event of ["ready", "resize"]) await expect(log).toContainText(`${id} ${event}`)
-  }
+if (isSampled(0, 2))
+  test("a page written for the released embed API gets all its events", async ({ page }) => {
+    await page.context().route("**/released/**", (route) =>
+      route.fulfill({
+        path: fixturePath(
+          route
+            .request()
+            .url()
+            .replace(/^.*\/released\//, ""),
+        ),
+      }),
+    )
+    await page
+      .context()
+      .route("**/orrery/**", (route) => route.continue({ url: route.request().url().replace("/orrery/", "/") }))
+    await skipSlowMotion(page)
+    await page.goto("/released/embed/index.html")
+    const log = page.locator("#log")
+    const click = (id: string): Promise<void> => page.locator(`button#${id}`).dispatchEvent("click")
+    async function expectReady(id: string): Promise<void> {
+      await page.locator(`#${id}`).scrollIntoViewIfNeeded()
+      for (const event of ["ready", "resize"]) await expect(log).toContainText(`${id} ${event}`)
+    }
 
-  await expectReady("manifest")
-  await expect(log).toContainText(/manifest ready .*"seed":7/)
-  await press("seek")
-  await expect(page.frameLocator("#manifest iframe").getByTestId("elapsed")).toContainText("+05:00")
-  await press("reset")
-  await expect(log).toContainText(/manifest ready.*manifest ready/s)
-  await expectReady("scenario")
-  await press("solve")
-  await expect(log).toContainText(/scenario check.*scenario passed/s)
+    await expectReady("manifest")
+    await expect(log).toContainText(/manifest ready .*"seed":7/)
+    await click("seek")
+    await expect(page.frameLocator("#manifest iframe").getByTestId("elapsed")).toContainText("+05:00")
+    await click("reset")
+    await expect(log).toContainText(/manifest ready.*manifest ready/s)
+    await expectReady("scenario")
+    await click("solve")
+    await expect(log).toContainText(/scenario check.*scenario passed/s)
 
-  // Four more clusters start at once: free the CPU that the first two use.
-  await page.locator("#manifest, #scenario").evaluateAll((done) => done.forEach((cluster) => cluster.remove()))
-  await press("start")
-  for (const id of ["link", "broken", "bare", "lesson"]) await expectReady(id)
-  await expect(log).toContainText(/broken failed.*broken ready/s)
-  await expect(log).toContainText(/bare ready .*"seed":3/)
-  await page.frameLocator("#lesson iframe").getByTestId("choice-c").click()
-  await page.frameLocator("#lesson iframe").getByTestId("guess").click()
-  await expect(log).toContainText("lesson predicted")
-})
+    // Four more clusters start at once: free the CPU that the first two use.
+    await page.locator("#manifest, #scenario").evaluateAll((done) => done.forEach((cluster) => cluster.remove()))
+    await click("start")
+    for (const id of ["link", "broken", "bare", "lesson"]) await expectReady(id)
+    await expect(log).toContainText(/broken failed.*broken ready/s)
+    await expect(log).toContainText(/bare ready .*"seed":3/)
+    await page.frameLocator("#lesson iframe").getByTestId("choice-c").click()
+    await page.frameLocator("#lesson iframe").getByTestId("guess").click()
+    await expect(log).toContainText("lesson predicted")
+  })

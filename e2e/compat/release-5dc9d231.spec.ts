@@ -1,5 +1,8 @@
 // The facts of 5dc9d231/README.md that need a browser.
 import { expect, test, type Page } from "@playwright/test"
+import { skipSlowMotion } from "../support/engine-driver.ts"
+import { dismiss } from "../support/keyboard.ts"
+import { isSampled } from "../support/sample.ts"
 import { browserStorage, fixturePath } from "./release-5dc9d231.ts"
 
 /** Writes what the release stored into the page's origin, then opens the page. */
@@ -54,8 +57,7 @@ test("browser storage: the exam, lessons, a drill's result, editor tabs and clus
   // The stored settings have the side panel closed.
   await page.getByTestId("view-menu").click()
   await page.getByRole("menuitemcheckbox", { name: "Editor and inspector" }).click()
-  await page.keyboard.press("Escape")
-  await expect(page.getByRole("menu")).toHaveCount(0)
+  await dismiss(page)
   await page.getByTestId("tab-editor").click()
   await page.getByTestId("editor").hover()
   const texts = { "mine.yaml": "größer", "values.yaml": "# not saved yet", Scratch: "# my scratch: 日本語" }
@@ -99,62 +101,66 @@ test("the grading window grades a result of a built-in drill, and only then load
   await expect(sheet.getByRole("alert")).toContainText("Earlier versions of this scenario could not be loaded")
 })
 
-test("a page written for the embed API gets its events, buttons and views", async ({ page, context }) => {
-  await context.route("**/released/**", (route) => {
-    const name = route
-      .request()
-      .url()
-      .replace(/^.*\/released\//, "")
-    return name.includes("no-such-file") ? route.fulfill({ status: 404 }) : route.fulfill({ path: fixturePath(name) })
+if (isSampled(1, 2))
+  test("a page written for the embed API gets its events, buttons and views", async ({ page, context }) => {
+    await context.route("**/released/**", (route) => {
+      const name = route
+        .request()
+        .url()
+        .replace(/^.*\/released\//, "")
+      return name.includes("no-such-file") ? route.fulfill({ status: 404 }) : route.fulfill({ path: fixturePath(name) })
+    })
+    await context.route("**/orrery/**", (route) =>
+      route.continue({ url: route.request().url().replace("/orrery/", "/") }),
+    )
+    // With reduced motion, a looping embed starts paused.
+    await page.emulateMedia({ reducedMotion: "no-preference" })
+    await skipSlowMotion(page)
+    await page.goto("/released/embed/index.html")
+    const log = page.locator("#log")
+    const frameOf = (id: string) => page.frameLocator(`#${id} iframe`)
+    const press = (id: string): Promise<void> => page.locator(`button#${id}`).dispatchEvent("click")
+    /** A cluster that has been checked would only take CPU time from the next. */
+    const remove = (id: string): Promise<void> => page.locator(`#${id}`).evaluate((element) => element.remove())
+    async function expectLogged(id: string, event: string): Promise<void> {
+      // Time stands still out of sight.
+      await page.locator(`#${id}`).scrollIntoViewIfNeeded()
+      await expect(log).toContainText(new RegExp(`${id} ${event}`))
+    }
+
+    await expectLogged("manifest", 'ready [^}]*"seed":7')
+    await expect(frameOf("manifest").getByRole("tab", { name: "Application" })).toHaveAttribute("aria-selected", "true")
+    const runButtons = page.getByRole("button", { name: /^Run/ })
+    await expect(runButtons).toHaveCount(1)
+    await press("more")
+    await expect(runButtons).toHaveCount(2)
+    await press("seek")
+    await expect(frameOf("manifest").getByTestId("elapsed")).toContainText("+05:00")
+    await press("reset")
+    await expect(log).toContainText(/manifest ready.*manifest ready/s)
+    await remove("manifest")
+
+    await expectLogged("scenario", "ready")
+    await press("solve")
+    for (const event of ["check", "passed", 'finished [^}]*"points":3[^}]*"pointsMax":3'])
+      await expectLogged("scenario", event)
+    await remove("scenario")
+
+    await page.locator("#loop").scrollIntoViewIfNeeded()
+    const position = frameOf("loop").getByRole("progressbar")
+    await expect(position).not.toHaveAttribute("value", (await position.getAttribute("value")) ?? "")
+    await expect(frameOf("loop").locator("button:not([inert] *)")).toHaveAccessibleName("Pause")
+    await remove("loop")
+
+    await press("start")
+    await expectLogged("lesson", "ready")
+    await frameOf("lesson").getByTestId("choice-b").click()
+    await frameOf("lesson").getByTestId("guess").click()
+    await expectLogged("lesson", "predicted")
+    await remove("lesson")
+    const events = { drill: "ready", link: "ready", first: "ready", broken: "failed", bare: 'ready [^}]*"seed":3' }
+    for (const [id, event] of Object.entries(events)) {
+      await expectLogged(id, event)
+      await remove(id)
+    }
   })
-  await context.route("**/orrery/**", (route) =>
-    route.continue({ url: route.request().url().replace("/orrery/", "/") }),
-  )
-  await page.goto("/released/embed/index.html")
-  const log = page.locator("#log")
-  const frameOf = (id: string) => page.frameLocator(`#${id} iframe`)
-  const press = (id: string): Promise<void> => page.locator(`button#${id}`).dispatchEvent("click")
-  /** A cluster that has been checked would only take CPU time from the next. */
-  const remove = (id: string): Promise<void> => page.locator(`#${id}`).evaluate((element) => element.remove())
-  async function expectLogged(id: string, event: string): Promise<void> {
-    // Time stands still out of sight.
-    await page.locator(`#${id}`).scrollIntoViewIfNeeded()
-    await expect(log).toContainText(new RegExp(`${id} ${event}`))
-  }
-
-  await expectLogged("manifest", 'ready [^}]*"seed":7')
-  await expect(frameOf("manifest").getByRole("tab", { name: "Application" })).toHaveAttribute("aria-selected", "true")
-  const runButtons = page.getByRole("button", { name: /^Run/ })
-  await expect(runButtons).toHaveCount(1)
-  await press("more")
-  await expect(runButtons).toHaveCount(2)
-  await press("seek")
-  await expect(frameOf("manifest").getByTestId("elapsed")).toContainText("+05:00")
-  await press("reset")
-  await expect(log).toContainText(/manifest ready.*manifest ready/s)
-  await remove("manifest")
-
-  await expectLogged("scenario", "ready")
-  await press("solve")
-  for (const event of ["check", "passed", 'finished [^}]*"points":3[^}]*"pointsMax":3'])
-    await expectLogged("scenario", event)
-  await remove("scenario")
-
-  await page.locator("#loop").scrollIntoViewIfNeeded()
-  const position = frameOf("loop").getByRole("progressbar")
-  await expect(position).not.toHaveAttribute("value", (await position.getAttribute("value")) ?? "")
-  await expect(frameOf("loop").locator("button:not([inert] *)")).toHaveAccessibleName("Pause")
-  await remove("loop")
-
-  await press("start")
-  await expectLogged("lesson", "ready")
-  await frameOf("lesson").getByTestId("choice-b").click()
-  await frameOf("lesson").getByTestId("guess").click()
-  await expectLogged("lesson", "predicted")
-  await remove("lesson")
-  const events = { drill: "ready", link: "ready", first: "ready", broken: "failed", bare: 'ready [^}]*"seed":3' }
-  for (const [id, event] of Object.entries(events)) {
-    await expectLogged(id, event)
-    await remove(id)
-  }
-})

@@ -4,8 +4,8 @@ import { join } from "node:path"
 import { gzipSync } from "node:zlib"
 import { chromium, type Browser, type Page } from "playwright"
 import { preview } from "vite"
-import { beenHere, findBrowser } from "../../../e2e/browser.ts"
-import { EngineDriver } from "../../../e2e/engine-driver.ts"
+import { findBrowser, returningVisitor } from "../../../e2e/support/chromium.ts"
+import { EngineDriver } from "../../../e2e/support/engine-driver.ts"
 import type { Bench } from "../bench.ts"
 import { median } from "../clusters.ts"
 import { web } from "../site.ts"
@@ -48,7 +48,7 @@ export async function withPage<T>(action: (page: Page, browser: Browser, url: st
       await browser.newContext({
         viewport: { width: 1440, height: 900 },
         serviceWorkers: "block",
-        storageState: beenHere(new URL(url).origin),
+        storageState: returningVisitor(new URL(url).origin),
       })
     ).newPage()
     return await action(page, browser, url)
@@ -194,10 +194,11 @@ const fortyPods: Bench = {
   run: () =>
     withPage(async (page, browser, url) => {
       const cluster = await EngineDriver.open(page, url)
-      await cluster.boot()
+      // Leaving the editor tab keeps Monaco from loading during the measurement.
+      await page.getByTestId("tab-details").click()
       await cluster.run("kubectl create deploy web --image=nginx --replicas=40; kubectl expose deploy web --port=80")
       await cluster.sendTraffic("web")
-      await cluster.order({ type: "pace", playing: true, speed: 1 })
+      await cluster.send({ type: "pace", playing: true, speed: 1 })
       return traceTasks(page, browser, url)
     }),
 }

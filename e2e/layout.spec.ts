@@ -1,0 +1,96 @@
+import { EngineDriver } from "./support/engine-driver.ts"
+import { expect, test } from "./support/fixtures.ts"
+import { focusAndPress, pressShortcut } from "./support/keyboard.ts"
+import {
+  chooseAction,
+  clickControl,
+  diagramItem,
+  expectAccessible,
+  expectNoHorizontalOverflow,
+  nodeWithStatus,
+  openMockEngine,
+  runFromPalette,
+  savePicture,
+} from "./support/page.ts"
+import { sampleDisplays } from "./support/sample.ts"
+
+const displays = [...sampleDisplays(1, ["desktop"]), ...sampleDisplays(2, ["embed", "phone"])]
+
+for (const { name, size, viewport, colorScheme } of displays)
+  test(`the page fits the viewport and is accessible: ${name}`, async ({ page }) => {
+    await page.emulateMedia({ colorScheme })
+    await page.setViewportSize(viewport)
+    const cluster = await EngineDriver.open(page)
+    await chooseAction(page, "node-2", "host/crash")
+    await cluster.advanceUntil(nodeWithStatus(page, "node-2", "Unknown"), 60)
+    await diagramItem(page, "node-2").click()
+    await expect(page.getByTestId("details")).toBeVisible()
+    await savePicture(page, name)
+    await expectNoHorizontalOverflow(page)
+    await expectAccessible(page)
+    await page.getByTestId("tab-outline").click()
+    await expect(page.getByTestId("outline")).toContainText("node-2: Unknown")
+    if (size === "desktop") {
+      await page.getByTestId("outline").getByRole("button", { name: /^etcd/ }).click()
+      await expect(page.getByTestId("process-condition")).toHaveText("running")
+      await expect(page.getByTestId("outline")).toBeVisible()
+    }
+    await expectAccessible(page)
+    await page.getByTestId("help").click()
+    await expect(page.getByTestId("help-dialog")).toBeVisible()
+    await expectAccessible(page)
+  })
+
+test("the theme and hidden panes survive a reload, and corrupt settings are ignored", async ({ page }) => {
+  await openMockEngine(page)
+  await clickControl(page, "theme-dark")
+  await pressShortcut(page, "i")
+  await expect(page.getByTestId("editor")).toBeHidden()
+  await page.reload()
+  await expect(page.locator("html")).toHaveAttribute("data-theme", "dark")
+  await expect(diagramItem(page, "node-1")).toBeVisible()
+  await expect(page.getByTestId("editor")).toBeHidden()
+  await page.evaluate(() => localStorage.setItem("orrery.settings", '{"theme":7'))
+  await page.reload()
+  await expect(page.getByTestId("editor")).toBeVisible()
+})
+
+test("panes resize by pointer and keyboard, and a reload restores their size without a layout shift", async ({
+  page,
+}) => {
+  await EngineDriver.open(page)
+  const editor = page.getByTestId("editor")
+  const separator = page.getByRole("separator").last()
+  const width = async (): Promise<number> => (await editor.boundingBox())?.width ?? 0
+  await separator.waitFor()
+  const before = await width()
+  const { x = 0, y = 0 } = (await separator.boundingBox()) ?? {}
+  await page.mouse.move(x, y + 300)
+  await page.mouse.down()
+  await page.mouse.move(x - 80, y + 300, { steps: 4 })
+  await page.mouse.up()
+  await expect.poll(width).toBeCloseTo(before + 80, -1)
+  await focusAndPress(separator, "ArrowLeft")
+  await expect.poll(width).toBeGreaterThan(before + 85)
+  const after = await width()
+  await page.reload()
+  await editor.waitFor()
+  expect(await width()).toBe(after)
+  // The separators load later than the panes.
+  await separator.waitFor()
+  expect(await width()).toBe(after)
+})
+
+test("actions are captioned with reduced motion, and announced to screen readers", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" })
+  await EngineDriver.open(page)
+  await page.getByTestId("play").click()
+  await diagramItem(page, "node-1").click({ button: "right" })
+  await page.getByTestId("process-kubelet").click()
+  await page.getByTestId("action-process/kill").click()
+  await expect(page.getByTestId("caption")).toContainText("You killed kubelet on node-1.")
+
+  // The palette finds a machine by name, without the diagram.
+  await runFromPalette(page, "freeze node-1")
+  await expect(page.getByTestId("announcer")).toContainText("You froze the machine node-1.")
+})

@@ -1,0 +1,45 @@
+// The real page and engine, with every catalogue message in brackets. Text outside brackets is not from the catalogue.
+import { openEngine } from "../../src/bridge/worker/handle.ts"
+import { startWorker } from "../../src/bridge/worker/start-worker.ts"
+import { en } from "../../src/messages/en.ts"
+import { world } from "../../src/ui/engine/world.ts"
+import { startPage } from "../../src/ui/entry/start.tsx"
+import "../../src/ui/style.css"
+
+interface Catalogue {
+  [name: string]: string | Catalogue
+}
+
+function bracket(texts: Catalogue): void {
+  for (const [name, text] of Object.entries(texts)) {
+    if (typeof text === "string") texts[name] = `⟦${text}⟧`
+    else bracket(text)
+  }
+}
+
+bracket(en as unknown as Catalogue)
+startPage(openEngine(startWorker))
+
+/** Every object watched so far: the inspector may still show one after the selection has changed. */
+const objects = new Map<string, unknown>()
+world.subscribe((state) => {
+  for (const [key, object] of state.objects) objects.set(key, object)
+})
+
+/** All data that the page has received from the engine. It is not translated. */
+function engineData(): string {
+  const { hosts, nodes, pods, resources, lines, timeline, booted, diagram } = world.getState()
+  return JSON.stringify([
+    ...hosts.values(),
+    ...nodes.values(),
+    ...pods.values(),
+    ...resources.values(),
+    ...objects.values(),
+    lines,
+    timeline,
+    booted,
+    diagram,
+  ])
+}
+
+Object.assign(window, { engineData })
